@@ -18,7 +18,13 @@ export interface Histograms {
   readonly convoy_verdict_latency_seconds: never;
 }
 
-type Labels<Name extends string> = Readonly<Record<Name, string>>;
+type Labels<Name> = Readonly<Record<Name & string, string>>;
+
+/** Feeds the counters and histograms of two tables like those above. */
+export interface Metrics<Counted, Observed> {
+  count<Name extends keyof Counted>(name: Name, labels: Labels<Counted[Name]>, by?: number): void;
+  observe<Name extends keyof Observed>(name: Name, labels: Labels<Observed[Name]>, seconds: number): void;
+}
 
 /** Numbers of a work queue. `adds` and `retries` only grow. */
 export interface QueueNumbers {
@@ -50,12 +56,10 @@ export interface ServiceInfo {
  * Numbers about the work, for whoever looks after the operator. Never fails and costs next to nothing. Left out: other gauges, which are
  * read from caches when somebody asks, and anything about single objects.
  */
-export interface Telemetry {
-  count<Name extends keyof Counters>(name: Name, labels: Labels<Counters[Name]>, by?: number): void;
-  observe<Name extends keyof Histograms>(name: Name, labels: Labels<Histograms[Name]>, seconds: number): void;
+export interface Telemetry extends Metrics<Counters, Histograms> {
   /** Shows the queue of a controller until the returned function is called. */
   addQueue(controller: string, numbers: () => QueueNumbers): () => void;
 }
 
 /** Where nobody listens. */
-export const SILENT: Telemetry = { count: () => {}, observe: () => {}, addQueue: () => () => {} };
+export const SILENT = { count: () => {}, observe: () => {}, addQueue: () => () => {} } satisfies Telemetry;
