@@ -64,3 +64,14 @@ export class TransportError extends Error {
     this.fault = fault;
   }
 }
+
+/** Returns whether the server answered that the object, or its kind or namespace, doesn't exist. */
+export function isNotFound(error: unknown): boolean {
+  return error instanceof ApiError && error.code === STATUS_CODES.NotFound;
+}
+
+/** Returns whether the server was unreachable, overloaded or failing, so that the same request may succeed later. */
+export function isUnavailable(error: unknown): boolean {
+  if (error instanceof TransportError) return true;
+  return error instanceof ApiError && (error.code >= 500 || error.code === 429 || error.code === 408);
+}

@@ -10,9 +10,10 @@ import { readConditions } from '../../core/conditions/conditions.ts';
 import { asList, asMap, asString, field, isMap, type JsonMap } from '../../core/object/fields.ts';
 import type { KubernetesObject } from '../../core/object/kubernetes-object.ts';
 import type { ResourceType } from '../../ports/cluster.ts';
+import { isNotFound } from '../../ports/errors.ts';
 import type { Check } from '../printers/live-checks.ts';
 import type { ClusterConnection } from './connection.ts';
-import { isNotFound, isRefusal } from './failures.ts';
+import { isRefusal } from './failures.ts';
 
 const DEFINITIONS = { group: 'apiextensions.k8s.io', version: 'v1', resource: 'customresourcedefinitions' };
 const MEND = '`convoy install --only crds | kubectl apply --server-side -f -`';

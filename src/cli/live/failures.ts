@@ -33,11 +33,6 @@ export async function withClusterErrors<Result>(work: () => Promise<Result>): Pr
   }
 }
 
-/** The server answered that this is not there. */
-export function isNotFound(error: unknown): boolean {
-  return error instanceof ApiError && error.code === 404;
-}
-
 /** Answers that waiting does not change: who asks may not. */
 export function isRefusal(error: unknown): error is ApiError {
   return error instanceof ApiError && (error.code === 401 || error.code === 403);

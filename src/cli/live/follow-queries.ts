@@ -1,6 +1,7 @@
 import type { KubernetesObject } from '../../core/object/kubernetes-object.ts';
+import { isNotFound } from '../../ports/errors.ts';
 import type { ClusterConnection, Followed, Query } from './connection.ts';
-import { isNotFound, isRefusal } from './failures.ts';
+import { isRefusal } from './failures.ts';
 import type { Finding } from './read-queries.ts';
 
 /** Queries whose objects are known and kept up to date. */

@@ -1,6 +1,6 @@
 import type { KubernetesObject } from '../../core/object/kubernetes-object.ts';
+import { isNotFound } from '../../ports/errors.ts';
 import type { ClusterConnection, Query } from './connection.ts';
-import { isNotFound } from './failures.ts';
 
 /** Queries that are asked at the same time; the client has no more connections than that for one cluster. */
 const AT_ONCE = 8;

@@ -2,7 +2,7 @@ import type { ObjectRef } from '../../core/object/kubernetes-object.ts';
 import type { Failure } from '../../core/release/attempt/index.ts';
 import { objectName } from '../../core/release/index.ts';
 import { definedPath } from '../../core/release/secret-values.ts';
-import { ApiError, TransportError } from '../../ports/errors.ts';
+import { ApiError, isUnavailable } from '../../ports/errors.ts';
 import { missingRight } from './missing-right.ts';
 
 /** What a step came to. */
@@ -18,11 +18,6 @@ export const AGAIN: Step = { kind: 'again' };
 
 export function wait(ms: number): Extract<Step, { readonly kind: 'wait' }> {
   return { kind: 'wait', ms };
-}
-
-/** The server answered that the object, or what holds it, is not there. */
-export function isNotFound(error: unknown): boolean {
-  return error instanceof ApiError && error.code === 404;
 }
 
 /** What the API server says, with 500, of an apply with a field that its schema does not have, or a value of another type
@@ -42,9 +37,7 @@ export function isForbidden(error: unknown): boolean {
 
 /** The same request may succeed later: nobody was reached, or the server is busy. */
 export function isTransient(error: unknown): boolean {
-  if (error instanceof TransportError) return true;
-  if (error instanceof ApiError && UNTYPED.test(error.message)) return false;
-  return error instanceof ApiError && (error.code >= 500 || error.code === 429 || error.code === 408);
+  return isUnavailable(error) && !(error instanceof ApiError && UNTYPED.test(error.message));
 }
 
 /** Somebody wrote between our read and our write: read again and decide again. */

@@ -11,8 +11,7 @@ import {
   planPages,
 } from '../../core/release/inventory/index.ts';
 import type { Cluster } from '../../ports/cluster.ts';
-import { ApiError } from '../../ports/errors.ts';
-import { isNotFound } from './failures.ts';
+import { ApiError, isNotFound } from '../../ports/errors.ts';
 import type { Visit } from './visit.ts';
 
 /** Writes pages as a plan wants them. */

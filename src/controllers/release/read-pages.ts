@@ -2,8 +2,8 @@ import { INVENTORIES, type Release, type ReleaseInventory, readInventory } from 
 import { readMetadata } from '../../core/object/metadata.ts';
 import { pageName, pagesOf } from '../../core/release/inventory/index.ts';
 import { PAGES_OF_RELEASE } from '../../core/release/inventory/inventory-index.ts';
+import { isNotFound } from '../../ports/errors.ts';
 import { objectKey } from '../../runtime/object-key.ts';
-import { isNotFound } from './failures.ts';
 import type { ReleaseMemory } from './memory.ts';
 import type { Services } from './services.ts';
 

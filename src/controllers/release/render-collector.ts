@@ -2,11 +2,11 @@ import { RELEASES } from '../../core/api/index.ts';
 import { readMetadata } from '../../core/object/metadata.ts';
 import { RELEASE_UID, RENDER_SECRET_TYPE } from '../../core/release/index.ts';
 import type { Cluster } from '../../ports/cluster.ts';
+import { isNotFound } from '../../ports/errors.ts';
 import type { Result } from '../../runtime/controller.ts';
 import { type ControllerContext, newController } from '../../runtime/controller-builder.ts';
 import { listAll } from '../../runtime/list-all.ts';
 import type { Runnable } from '../../runtime/manager.ts';
-import { isNotFound } from './failures.ts';
 import { SECRETS } from './paths.ts';
 
 export interface RenderCollectorOptions {

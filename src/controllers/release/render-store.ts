@@ -15,9 +15,8 @@ import {
   renderSecrets,
 } from '../../core/release/index.ts';
 import type { ObjectPath } from '../../ports/cluster.ts';
-import { ApiError } from '../../ports/errors.ts';
+import { ApiError, isNotFound } from '../../ports/errors.ts';
 import { mapInSlices } from '../../runtime/in-slices.ts';
-import { isNotFound } from './failures.ts';
 import { found } from './found.ts';
 import type { StoredIndex } from './memory.ts';
 import { SECRETS } from './paths.ts';

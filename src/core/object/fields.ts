@@ -14,6 +14,15 @@ export function asMap(value: unknown): JsonMap {
   return isMap(value) ? value : EMPTY;
 }
 
+/** Parses a JSON object. Returns an empty map for anything else. */
+export function parseJsonMap(text: string | undefined): JsonMap {
+  try {
+    return text === undefined ? EMPTY : asMap(JSON.parse(text));
+  } catch {
+    return EMPTY;
+  }
+}
+
 /** The value if it is a list, else an empty list. */
 export function asList(value: unknown): readonly unknown[] {
   return Array.isArray(value) ? value : [];
@@ -27,6 +36,11 @@ export function asString(value: unknown): string {
 /** An own field of a map; undefined for everything that is not a map. */
 export function field(value: unknown, name: string): unknown {
   return isMap(value) && Object.hasOwn(value, name) ? value[name] : undefined;
+}
+
+/** Returns a nested field; undefined if a step of the path is missing. */
+export function fieldAt(value: unknown, ...path: readonly string[]): unknown {
+  return path.reduce(field, value);
 }
 
 /** A whole number, also when it is written as a string of digits (some controllers do); else undefined. */

@@ -21,6 +21,8 @@ export interface Policy {
   readonly runPollInterval: number;
   /** Least time between two re-run requests of all replicas. */
   readonly rerunSpacing: number;
+  /** How often in an hour the retries of one sender may check a run. All senders share the CI system's rate limit. */
+  readonly runChecksPerHour: number;
   /** How long a retry waits for its run to complete. */
   readonly rerunWaitMax: number;
   /** How long a re-run may take to report. */
@@ -86,6 +88,7 @@ export const DEFAULT_POLICY: Policy = {
   onRetryRefused: 'alert',
   runPollInterval: 15 * SECOND,
   rerunSpacing: SECOND,
+  runChecksPerHour: 1500,
   rerunWaitMax: 30 * MINUTE,
   rerunReportMax: 6 * HOUR,
   eventIdentity: 'attempt',

@@ -147,7 +147,7 @@ export interface ManualRollback {
   readonly service: ServiceRef;
   /** Default: the version that an automatic rollback would restore. */
   readonly version: string | undefined;
-  /** Overrides the guards about owners, known-bad targets and template drift. */
+  /** Overrides the guards about owners, the mode annotation and template drift. */
   readonly force: boolean;
   readonly reason: string | undefined;
 }

@@ -4,7 +4,7 @@ import { ConvoyError } from '../../../core/errors/index.ts';
 import type { KubernetesObject } from '../../../core/object/kubernetes-object.ts';
 import { readMetadata } from '../../../core/object/metadata.ts';
 import { loadYamlParser } from '../../../manifests/index.ts';
-import { isNotFound } from '../../live/failures.ts';
+import { isNotFound } from '../../../ports/errors.ts';
 import { closestName } from '../../options/closest-name.ts';
 import type { ClusterFlags } from '../run-live-health.ts';
 import type { ClusterSession } from '../with-cluster.ts';

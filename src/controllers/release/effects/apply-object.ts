@@ -10,8 +10,8 @@ import {
   releaseIdOf,
   withOwner,
 } from '../../../core/release/index.ts';
-import { ApiError } from '../../../ports/errors.ts';
-import { failureAt, isContended, isNotFound, isStale, isTransient, type Step, wait } from '../failures.ts';
+import { ApiError, isNotFound } from '../../../ports/errors.ts';
+import { failureAt, isContended, isStale, isTransient, type Step, wait } from '../failures.ts';
 import { pathOfRendered } from '../paths.ts';
 import type { Visit } from '../visit.ts';
 import { foreignPaths } from './foreign-paths.ts';

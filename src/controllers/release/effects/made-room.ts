@@ -1,6 +1,6 @@
 import { asList, field } from '../../../core/object/fields.ts';
 import type { RenderObject } from '../../../core/release/index.ts';
-import { isNotFound } from '../failures.ts';
+import { isNotFound } from '../../../ports/errors.ts';
 import { pathOfRendered } from '../paths.ts';
 import type { Visit } from '../visit.ts';
 

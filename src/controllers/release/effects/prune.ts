@@ -5,8 +5,8 @@ import { type Failure, fateOf, progressing } from '../../../core/release/attempt
 import { CONTROLLER_MANAGER, disownPatch, ownershipOf } from '../../../core/release/index.ts';
 import type { ControllerChange } from '../../../core/release/inventory/index.ts';
 import type { ObjectPath } from '../../../ports/cluster.ts';
-import { ApiError } from '../../../ports/errors.ts';
-import { AGAIN, failureAt, isForbidden, isImpossibleName, isNotFound, type Step, wait } from '../failures.ts';
+import { ApiError, isNotFound } from '../../../ports/errors.ts';
+import { AGAIN, failureAt, isForbidden, isImpossibleName, type Step, wait } from '../failures.ts';
 import { changeEntries } from '../pages.ts';
 import { pathOfEntry, titleOf } from '../paths.ts';
 import type { Visit } from '../visit.ts';

@@ -1,7 +1,8 @@
 import { RELEASES } from '../../../core/api/index.ts';
 import { CONTROLLER_MANAGER, RELEASE_FINALIZER } from '../../../core/release/index.ts';
 import { entriesOf } from '../../../core/release/inventory/index.ts';
-import { isNotFound, type Step, wait } from '../failures.ts';
+import { isNotFound } from '../../../ports/errors.ts';
+import { type Step, wait } from '../failures.ts';
 import { openPage } from '../pages.ts';
 import { titleOf } from '../paths.ts';
 import { deleteStored } from '../render-store.ts';

@@ -13,8 +13,8 @@ import {
   withOwner,
 } from '../../../core/release/index.ts';
 import { entriesOf, entryKey } from '../../../core/release/inventory/index.ts';
-import { ApiError } from '../../../ports/errors.ts';
-import { AGAIN, failureAt, isNotFound, type Step, wait } from '../failures.ts';
+import { ApiError, isNotFound } from '../../../ports/errors.ts';
+import { AGAIN, failureAt, type Step, wait } from '../failures.ts';
 import { found } from '../found.ts';
 import { changeEntries, ensureEntry } from '../pages.ts';
 import { pathOfRendered } from '../paths.ts';

@@ -1,0 +1,116 @@
+import { currentState, serviceOf } from '../../core/recovery/deployment-state.ts';
+import { type Recovery, recoveryId } from '../../core/recovery/recovery.ts';
+import { factOf, reportOf, runIdOf } from '../../core/recovery/report.ts';
+import { acceptEvent, isDuplicate } from '../../core/recovery/transitions/accept.ts';
+import { answerTo } from '../../core/recovery/transitions/transition.ts';
+import type { Answer, DeploymentEvent, Origin } from '../../core/recovery/wire.ts';
+import { withTimeout } from '../../runtime/with-timeout.ts';
+import { KEYS, RETENTION } from './keys.ts';
+import { statusLabel } from './publish.ts';
+import { runStep } from './reconcile.ts';
+import { parseRecord, readRecovery } from './records.ts';
+import { type EngineContext, Step } from './step.ts';
+
+/** What is remembered of a delivery id. */
+interface Delivery {
+  readonly digest: string;
+  readonly fact: string;
+  readonly answer: Answer;
+}
+
+interface Stored {
+  readonly recovery: Recovery;
+  readonly fact: string;
+  readonly answer: Answer;
+  readonly isDuplicate: boolean;
+}
+
+/** Stores events and answers their senders. */
+export class Intake {
+  readonly #context: EngineContext;
+  /** Decisions under way, which concurrent duplicates share. */
+  readonly #deciding = new Map<string, Promise<Recovery | undefined>>();
+
+  constructor(context: EngineContext) {
+    this.#context = context;
+  }
+
+  async report(event: DeploymentEvent, origin: Origin): Promise<Answer | 'conflict'> {
+    const stored = await this.#store(event, origin);
+    const result = stored === 'conflict' ? stored : stored.isDuplicate ? 'duplicate' : 'accepted';
+    this.#context.metrics.count('recovery_events_total', {
+      source: origin.sender,
+      status: statusLabel(event.status),
+      result,
+    });
+    if (stored === 'conflict') return stored;
+    const { recovery, fact } = stored;
+    const isUndecided =
+      stored.answer.status === 'accepted' && recovery.phase.name === 'Deciding' && !recovery.phase.isBlocked;
+    const answer = (isUndecided ? answerTo(await this.#decide(recovery), fact) : undefined) ?? stored.answer;
+    return stored.isDuplicate ? { ...answer, duplicate: true } : answer;
+  }
+
+  async #store(event: DeploymentEvent, origin: Origin): Promise<Stored | 'conflict'> {
+    const { sender, delivery } = origin;
+    const { deployment_id: deploymentId } = event;
+    const service = serviceOf(event);
+    const runId = runIdOf(event.metadata) ?? (await this.#storedRunId(event));
+    const deliveryKey = delivery && KEYS.delivery(sender, delivery.id);
+    const scope = { service, deploymentId, sender, deliveryKey, recoveryId: recoveryId(service, runId, deploymentId) };
+    return this.#context.transactions.run<Stored | 'conflict'>(scope, ({ now, recovery, values }, begin) => {
+      const delivered = parseRecord<Delivery>(deliveryKey && values.get(deliveryKey));
+      if (delivered !== undefined && delivered.digest !== delivery?.digest) return { result: 'conflict' };
+      const t = begin(
+        reportOf(event, origin, { now, runId, attempt: recovery?.attempt ?? 1, previous: recovery?.report }),
+      );
+      const isRepeat = delivered !== undefined || isDuplicate(t);
+      if (isRepeat) t.audit('duplicate_ignored');
+      else acceptEvent(t, event.metadata ?? {});
+
+      const fact = delivered?.fact ?? factOf(t.report);
+      const first = delivered?.answer ?? {
+        status: 'accepted',
+        deployment_id: deploymentId,
+        recovery_id: scope.recoveryId,
+      };
+      const answer = first.status === 'accepted' ? (answerTo(t.recovery, fact) ?? first) : first;
+      const writes = deliveryKey
+        ? [
+            {
+              key: deliveryKey,
+              value: JSON.stringify({ digest: delivery?.digest, fact, answer }),
+              ttl: RETENTION.delivery,
+            },
+          ]
+        : [];
+      return { transition: t, writes, result: { recovery: t.recovery, fact, answer, isDuplicate: isRepeat } };
+    });
+  }
+
+  /** Returns the run id that an earlier event of the same deployment had. */
+  async #storedRunId(event: DeploymentEvent): Promise<string | undefined> {
+    const service = serviceOf(event);
+    const id = event.deployment_id;
+    const {
+      values: [shared, own],
+    } = await this.#context.store.read([KEYS.deployment(id), KEYS.ownDeployment(service, id)]);
+    return runIdOf(currentState(service, shared, own).deployment?.metadata);
+  }
+
+  /** Returns the recovery after its decision; undefined if that fails or takes too long. The event is stored, so its timer takes over. */
+  #decide(recovery: Recovery): Promise<Recovery | undefined> {
+    const { clock, policy, store } = this.#context;
+    const key = `${recovery.id} ${recovery.step}`;
+    const deciding =
+      this.#deciding.get(key) ??
+      withTimeout(clock, policy.decisionDeadline, new AbortController().signal, async (signal) => {
+        await runStep(new Step(this.#context, recovery, signal));
+        return readRecovery(store, recovery.id);
+      })
+        .catch(() => undefined)
+        .finally(() => this.#deciding.delete(key));
+    this.#deciding.set(key, deciding);
+    return deciding;
+  }
+}

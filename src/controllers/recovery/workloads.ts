@@ -1,0 +1,58 @@
+import { fieldAt } from '../../core/object/fields.ts';
+import { selectorOf, selectorText } from '../../core/object/label-selector.ts';
+import { SECOND } from '../../core/object/time-units.ts';
+import type { Observation } from '../../core/recovery/evidence.ts';
+import type { ServiceRef } from '../../core/recovery/wire.ts';
+import { type Workload, workloadOf } from '../../core/recovery/workload.ts';
+import type { Cluster } from '../../ports/cluster.ts';
+import { asError } from '../../runtime/as-error.ts';
+import { listAll } from '../../runtime/list-all.ts';
+
+export const DEPLOYMENTS = { group: 'apps', version: 'v1', resource: 'deployments', kind: 'Deployment' } as const;
+const REPLICA_SETS = { group: 'apps', version: 'v1', resource: 'replicasets' } as const;
+export const PODS = { group: '', version: 'v1', resource: 'pods' } as const;
+
+export const REQUEST_TIMEOUT = 10 * SECOND;
+
+/** Reads a Deployment alone. Nothing is cached: recoveries are rare, and must not act on an old copy. Throws ApiError or TransportError. */
+export async function readDeployment(cluster: Cluster, service: ServiceRef, signal: AbortSignal): Promise<Workload> {
+  return workloadOf(await cluster.get({ type: DEPLOYMENTS, ...service }, { signal, timeout: REQUEST_TIMEOUT }));
+}
+
+/** Adds the ReplicaSets of a Deployment. */
+export async function withReplicaSets(cluster: Cluster, workload: Workload, signal: AbortSignal): Promise<Workload> {
+  return workloadOf(workload.deployment, await listSelected(cluster, REPLICA_SETS, workload, signal));
+}
+
+/** Adds the ReplicaSets and pods of a Deployment. */
+export async function withPods(cluster: Cluster, workload: Workload, signal: AbortSignal): Promise<Workload> {
+  const [replicaSets, pods] = await Promise.all(
+    [REPLICA_SETS, PODS].map((type) => listSelected(cluster, type, workload, signal)),
+  );
+  return workloadOf(workload.deployment, replicaSets, pods);
+}
+
+async function listSelected(
+  cluster: Cluster,
+  type: typeof PODS | typeof REPLICA_SETS,
+  { deployment, metadata }: Workload,
+  signal: AbortSignal,
+) {
+  const labelSelector = selectorText(selectorOf(fieldAt(deployment, 'spec', 'selector')));
+  const options = { labelSelector, signal, timeout: REQUEST_TIMEOUT, withoutManagedFields: true };
+  return (await listAll(cluster, { type, namespace: metadata.namespace }, options)).items;
+}
+
+/** Reads what a decision needs. Throws only if the signal aborts. */
+export async function readLive(
+  cluster: Cluster,
+  service: ServiceRef,
+  signal: AbortSignal,
+): Promise<Required<Observation>['live']> {
+  try {
+    return await withReplicaSets(cluster, await readDeployment(cluster, service, signal), signal);
+  } catch (error) {
+    signal.throwIfAborted();
+    return { unreadable: asError(error).message };
+  }
+}

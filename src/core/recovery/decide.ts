@@ -1,0 +1,117 @@
+import { isTag } from '../object/image-reference.ts';
+import type { Need, Observation, Situation } from './evidence.ts';
+import { guardRetry, guardRollback, isBlocked } from './guards.ts';
+import { imageManagers } from './owner.ts';
+import { backoff, type Policy } from './policy.ts';
+import type { Outcome } from './reasons.ts';
+import type { RollbackPlan } from './recovery.ts';
+import { FAILURE_CLASSES, type Report } from './report.ts';
+import { isKnownBad } from './service-history.ts';
+import { isReportedImage, previousVersion, type Target, tagOf, targetImage, versionOf } from './target.ts';
+import { templateDrift } from './template-drift.ts';
+import type { ManualRollback } from './wire.ts';
+import type { Container, Workload } from './workload.ts';
+
+/** Retry after `backoff` ms, roll back, or change nothing. */
+export type Decision = { readonly backoff: number } | { readonly plan: RollbackPlan } | Outcome;
+
+/** Decides about a failure that `retryCount` already includes. The order of the checks is MANA's, and a contract. */
+export function decide(situation: Situation, { live, isHealthy }: Observation): Decision | Need {
+  const { report, recovery, policy } = situation;
+  const failureClass = FAILURE_CLASSES.get(report.failureType);
+  if (failureClass === undefined) return { reason: 'failure_type_unknown', detail: report.failureType };
+  if (failureClass === 'migration' && !(policy.rollbackMigrations && report.reversible)) return { reason: 'migration' };
+
+  if (recovery.retryCount <= policy.maxRetries && isRetried(situation)) {
+    if (report.runId === undefined) return { reason: 'missing_workflow_run_id' };
+    const refusal = guardRetry(situation, 'automatic');
+    if (refusal === undefined) return { backoff: backoff(recovery.retryCount, policy) };
+    if (refusal.reason !== 'ci_not_configured' || policy.onRetryRefused === 'alert') return refusal;
+  }
+
+  if (failureClass === 'build') return { reason: 'nothing_deployed' };
+  if (failureClass === 'environment') return { reason: 'environment', detail: report.failureType };
+  if (recovery.retryCount <= (policy.rollbackThreshold ?? 0)) return { reason: 'threshold_not_reached' };
+
+  if (live === undefined) return { need: 'live' };
+  const target = previousVersion(situation, 'unreadable' in live ? undefined : live);
+  if (target === undefined) return { reason: 'no_previous_version' };
+  if ('unreadable' in live) return { reason: 'live_unreadable', detail: live.unreadable };
+  const { container } = live;
+  if (container === undefined) return { reason: 'container_ambiguous' };
+  if (!isTag(tagOf(report.version, policy))) return { reason: 'version_unmappable', detail: report.version };
+  const isRunning = isReportedImage(container.image, report, policy);
+  if (isRunning === undefined) return { reason: 'live_not_comparable', detail: container.image };
+  if (!isRunning) return { reason: 'not_running', detail: `the image is ${container.image}` };
+
+  if (isHealthy === undefined && policy.onConflict.includes(report.failureType ?? '')) return { need: 'isHealthy' };
+  const plan = planRollback(situation, { workload: live, container, target, trigger: 'automatic' });
+  return guardRollback(situation, { workload: live, plan, isHealthy }) ?? { plan };
+}
+
+function isRetried({ report, recovery: { id, phase }, history, policy }: Situation): boolean {
+  if (phase.name === 'Deciding' && phase.isRetryRefused) return false;
+  // A re-run would deploy the commit that was just rolled back.
+  if (history.heldRun?.recoveryId === id && !policy.strictMana) return false;
+  const failureClass = FAILURE_CLASSES.get(report.failureType);
+  if (failureClass === 'build') return policy.retryBuild;
+  return failureClass === 'unhealthy' ? policy.retryUnhealthy : failureClass !== 'migration';
+}
+
+export function isStale({ sentAt, receivedAt }: Report, { maxEventAge }: Policy): boolean {
+  return sentAt !== undefined && receivedAt - sentAt > maxEventAge;
+}
+
+/** Decides about a failure that arrived too late to act on. A person should still know if the failed version is running. */
+export function decideStale({ report, policy }: Situation, { live }: Observation): Outcome | Need {
+  if (live === undefined) return { need: 'live' };
+  const image = 'unreadable' in live ? undefined : live.container?.image;
+  if (image === undefined || !isReportedImage(image, report, policy)) return { reason: 'stale_event' };
+  return { reason: 'stale_event', action: 'alert', detail: 'but the failed version is still running' };
+}
+
+/** Decides about a rollback that a person asks for. */
+export function decideManual(
+  situation: Situation,
+  { version, force }: ManualRollback,
+  live: Required<Observation>['live'],
+): { readonly plan: RollbackPlan } | Outcome {
+  if (isBlocked(situation)) return { reason: 'recovery_in_progress' };
+  if ('unreadable' in live) return { reason: 'live_unreadable', detail: live.unreadable };
+  const { container } = live;
+  if (container === undefined) return { reason: 'container_ambiguous' };
+  if (version !== undefined && !isTag(tagOf(version, situation.policy)))
+    return { reason: 'version_unmappable', detail: version };
+  const target = version === undefined ? previousVersion(situation, live) : { version };
+  if (target === undefined) return { reason: 'no_previous_version' };
+  const plan = planRollback(situation, { workload: live, container, target, trigger: force ? 'forced' : 'manual' });
+  return guardRollback(situation, { workload: live, plan }) ?? { plan };
+}
+
+interface RollbackChoice {
+  readonly workload: Workload;
+  readonly container: Container;
+  readonly target: Target;
+  readonly trigger: RollbackPlan['trigger'];
+}
+
+const MAX_NOTED_PATHS = 5;
+
+function planRollback(situation: Situation, { workload, container, target, trigger }: RollbackChoice): RollbackPlan {
+  const { recovery, report, history, policy, now } = situation;
+  const change = {
+    container: container.name,
+    from: { version: report.version, image: container.image },
+    to: { version: target.version, image: targetImage(container.image, target, policy) },
+  };
+  const drift = templateDrift(workload, change, policy);
+  const more = drift.length > MAX_NOTED_PATHS ? ` and ${drift.length - MAX_NOTED_PATHS} more` : '';
+  const applier = imageManagers(workload).find(({ applies }) => applies);
+  const notes = [
+    versionOf(change.to.image, policy) !== target.version && `The image is ${change.to.image}.`,
+    drift.length > 0 && `Not restored: ${drift.slice(0, MAX_NOTED_PATHS).join(', ')}${more}.`,
+    applier && `The next server-side apply by ${applier.name} needs --force-conflicts.`,
+    isKnownBad(history, report.version, now) && `${report.version} was already known to be bad.`,
+  ].filter((note) => typeof note === 'string');
+  return { id: `${recovery.id}@${now}`, uid: workload.metadata.uid, ...change, trigger, startedAt: now, notes };
+}

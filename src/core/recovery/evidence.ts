@@ -1,0 +1,30 @@
+import type { Circuit } from './circuit.ts';
+import type { Policy } from './policy.ts';
+import type { Recovery } from './recovery.ts';
+import type { Report } from './report.ts';
+import type { ServiceHistory } from './service-history.ts';
+import type { Workload } from './workload.ts';
+
+/** What the store knows when a decision is taken. */
+export interface Situation {
+  /** ms since 1970. */
+  readonly now: number;
+  readonly policy: Policy;
+  readonly hasCi: boolean;
+  readonly report: Report;
+  readonly recovery: Readonly<Recovery>;
+  readonly history: Readonly<ServiceHistory>;
+  readonly lastSuccessful: string | undefined;
+  readonly circuit: Circuit;
+}
+
+/** What was read from the cluster. A decision asks for each part when it needs it. */
+export interface Observation {
+  readonly live?: Workload | { readonly unreadable: string };
+  /** Whether the Deployment has rolled out and passes a health check right now. */
+  readonly isHealthy?: boolean;
+}
+
+export interface Need {
+  readonly need: keyof Observation;
+}

@@ -1,0 +1,103 @@
+import { asString, asTime, field, fieldAt } from '../object/fields.ts';
+import { readMetadata } from '../object/metadata.ts';
+import { MINUTE, SECOND } from '../object/time-units.ts';
+import { conditionsOf, containerStatusesOf, currentPods, numberAt, statusCount, type Workload } from './workload.ts';
+
+/** What one poll of a rollout hands to the next. Times are ms since 1970. */
+export interface RolloutProgress {
+  readonly since: number;
+  readonly deadline: number;
+  /** Since when new pods have failed in a way that doesn't heal. */
+  readonly brokenSince?: number | undefined;
+  /** Consecutive polls that saw ProgressDeadlineExceeded. */
+  readonly stalledPolls?: number;
+}
+
+/** Why a version did not become healthy. */
+export interface Failure {
+  readonly failure: string;
+  /** Only `version` makes it known bad: a registry outage must not condemn the last good version. */
+  readonly cause: 'version' | 'environment';
+}
+
+/** How long pods may be broken before the rollout fails without waiting for its deadline. */
+const BROKEN_GRACE = MINUTE;
+const MAX_STALLED_POLLS = 3;
+const BROKEN_REASONS = ['InvalidImageName', 'CreateContainerConfigError', 'CrashLoopBackOff'];
+const PULL_REASONS = ['ErrImagePull', 'ImagePullBackOff'];
+const MISSING_IMAGE = /not found|manifest unknown|denied/i;
+
+/** Returns how long a rollout may take, in ms: a minute longer than the Deployment's controller waits. */
+export function rolloutLimit({ deployment }: Workload): number {
+  const progressDeadline = numberAt(deployment, 'spec', 'progressDeadlineSeconds') ?? 600;
+  const minReady = numberAt(deployment, 'spec', 'minReadySeconds') ?? 0;
+  return Math.max(5 * MINUTE, (progressDeadline + minReady) * SECOND + MINUTE);
+}
+
+/** Returns whether the controller has seen the spec, all replicas are updated and available, and no old one remains. */
+export function isRolledOut(workload: Workload): boolean {
+  const updated = statusCount(workload, 'updatedReplicas');
+  return (
+    isObserved(workload) &&
+    updated >= workload.desired &&
+    statusCount(workload, 'replicas') <= updated &&
+    statusCount(workload, 'availableReplicas') >= updated
+  );
+}
+
+function isObserved(workload: Workload): boolean {
+  return statusCount(workload, 'observedGeneration') >= workload.metadata.generation;
+}
+
+/** Evaluates one poll of an unfinished rollout. Returns its failure, or the progress for the next poll. */
+export function pollRollout(workload: Workload, progress: RolloutProgress, now: number): Failure | RolloutProgress {
+  const isLate = now >= progress.deadline;
+  // Until then the status describes the previous rollout.
+  if (!isObserved(workload)) {
+    return isLate
+      ? { failure: 'the deployment controller did not observe the change', cause: 'environment' }
+      : progress;
+  }
+  const problems = problemsOf(workload, progress);
+  const broken = problems.find(({ cause }) => cause === 'version');
+  const brokenSince = broken && (progress.brokenSince ?? now);
+  if (broken && now - (brokenSince ?? now) > BROKEN_GRACE) return broken;
+
+  const stalled = conditionsOf(workload).find(({ reason }) => reason === 'ProgressDeadlineExceeded');
+  const stalledPolls = stalled ? (progress.stalledPolls ?? 0) + 1 : 0;
+  const isStalled = stalledPolls >= MAX_STALLED_POLLS || (asTime(stalled?.['lastUpdateTime']) ?? 0) >= progress.since;
+  if (!isStalled && !isLate) return { ...progress, brokenSince, stalledPolls };
+  return broken ?? problems[0] ?? { failure: 'the rollout did not finish in time', cause: 'version' };
+}
+
+function problemsOf(workload: Workload, progress: RolloutProgress): readonly Failure[] {
+  const problems = conditionsOf(workload)
+    .filter(({ type, status }) => type === 'ReplicaFailure' && status === 'True')
+    .map(({ message }): Failure => ({ failure: `pods cannot be created: ${asString(message)}`, cause: 'environment' }));
+  for (const pod of currentPods(workload)) {
+    const { name } = readMetadata(pod);
+    if (!fieldAt(pod, 'spec', 'nodeName'))
+      problems.push({ failure: `pod ${name} is not scheduled`, cause: 'environment' });
+    for (const status of containerStatusesOf(pod)) {
+      const problem = containerProblem(status, progress.brokenSince !== undefined);
+      if (problem) problems.push({ ...problem, failure: `pod ${name}: ${problem.failure}` });
+    }
+  }
+  return problems;
+}
+
+/** `wasBroken`: the kubelet alternates between states, and only some of them name the cause. */
+function containerProblem(status: unknown, wasBroken: boolean): Failure | undefined {
+  const reason = asString(fieldAt(status, 'state', 'waiting', 'reason'));
+  const message = asString(fieldAt(status, 'state', 'waiting', 'message'));
+  const failure = `${reason}: ${message}`;
+  if (BROKEN_REASONS.includes(reason)) return { failure, cause: 'version' };
+  if (PULL_REASONS.includes(reason)) {
+    const isMissing = MISSING_IMAGE.test(message) || (wasBroken && reason === 'ImagePullBackOff');
+    return { failure, cause: isMissing ? 'version' : 'environment' };
+  }
+  const exitCode = numberAt(status, 'state', 'terminated', 'exitCode');
+  return exitCode
+    ? { failure: `container ${field(status, 'name')} exited with code ${exitCode}`, cause: 'version' }
+    : undefined;
+}

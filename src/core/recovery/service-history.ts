@@ -1,0 +1,156 @@
+import { assertNever } from '../object/assert-never.ts';
+import { DAY } from '../object/time-units.ts';
+import type { AdminAction, AuditRecord, ServiceRef, ServiceSummary } from './wire.ts';
+
+/** Where an event stands among those of its service. */
+export interface Position {
+  /** Counts the events of the service as they arrive. */
+  readonly arrival: number;
+  readonly sentAt?: number | undefined;
+  readonly runNumber?: number | undefined;
+}
+
+/** A deployment that was reported as started or as successful. */
+interface Announcement {
+  readonly recoveryId: string;
+  readonly version: string;
+  readonly began: Position;
+  readonly succeeded?: Position | undefined;
+}
+
+/** What convoy remembers about a service. Lists are newest first and bounded. */
+export interface ServiceHistory {
+  arrivals: number;
+  announced: readonly Announcement[];
+  /** Versions that convoy saw healthy. */
+  verified: readonly { readonly version: string; readonly image: string; readonly container: string }[];
+  /** Versions that were reported as failed and haven't succeeded since. */
+  failed: readonly string[];
+  /** Versions that were rolled back or seen unhealthy. */
+  knownBad: readonly { readonly version: string; readonly at: number }[];
+  /** The recovery whose rollback is running. `until` frees the service if that recovery is lost. */
+  rollingBack?: { readonly recoveryId: string; readonly until: number } | undefined;
+  lastRollback?: { readonly from: string; readonly to: string; readonly at: number } | undefined;
+  /** Rollbacks until this time are history: another version has succeeded since, or an operator reset the service. */
+  settledAt: number;
+  /** The run that was rolled back. It isn't retried until another version is reported. */
+  heldRun?: { readonly recoveryId: string; readonly version: string } | undefined;
+  /** Why an operator has stopped automatic recovery. */
+  hold?: string | undefined;
+  /** The recovery of the latest failure. */
+  lastFailure?: string;
+  /** Whether people were notified that successes can't be verified. */
+  isUnverifiable?: boolean;
+  resets: number;
+  /** Oldest first. */
+  adminActions: readonly AuditRecord[];
+}
+
+const KNOWN_BAD_TTL = 30 * DAY;
+const MAX_BAD_VERSIONS = 50;
+const MAX_ENTRIES = 10;
+
+export function emptyHistory(): ServiceHistory {
+  return {
+    arrivals: 0,
+    announced: [],
+    verified: [],
+    failed: [],
+    knownBad: [],
+    settledAt: 0,
+    resets: 0,
+    adminActions: [],
+  };
+}
+
+/** Compares by the senders' times if both have one, else by run number, else by arrival. */
+export function isAfter(one: Position, other: Position): boolean {
+  for (const key of ['sentAt', 'runNumber'] as const) {
+    const [a, b] = [one[key], other[key]];
+    if (a !== undefined && b !== undefined && a !== b) return a > b;
+  }
+  return one.arrival > other.arrival;
+}
+
+export function announce(history: ServiceHistory, announcement: Announcement): void {
+  const others = history.announced.filter(({ recoveryId }) => recoveryId !== announcement.recoveryId);
+  history.announced = [announcement, ...others].slice(0, MAX_ENTRIES);
+}
+
+export function isKnownBad(history: ServiceHistory, version: string, now: number): boolean {
+  return history.knownBad.some((bad) => bad.version === version && now - bad.at < KNOWN_BAD_TTL);
+}
+
+export function markFailed(history: ServiceHistory, version: string): void {
+  history.failed = [version, ...history.failed.filter((one) => one !== version)].slice(0, MAX_BAD_VERSIONS);
+}
+
+export function markKnownBad(history: ServiceHistory, version: string, at: number): void {
+  history.knownBad = [{ version, at }, ...without(history.knownBad, version)].slice(0, MAX_BAD_VERSIONS);
+  history.verified = without(history.verified, version);
+}
+
+/** Makes a version a possible rollback target again. */
+export function clearFailures(history: ServiceHistory, version: string): void {
+  history.failed = history.failed.filter((one) => one !== version);
+  history.knownBad = without(history.knownBad, version);
+}
+
+export function markVerified(history: ServiceHistory, good: ServiceHistory['verified'][number]): void {
+  history.verified = [good, ...without(history.verified, good.version)].slice(0, MAX_ENTRIES);
+  history.isUnverifiable = false;
+}
+
+function without<One extends { readonly version: string }>(list: readonly One[], version: string): readonly One[] {
+  return list.filter((one) => one.version !== version);
+}
+
+/** Applies an operator's action and keeps its audit record. */
+export function administer(history: ServiceHistory, request: AdminAction, record: AuditRecord, now: number): void {
+  history.adminActions = [...history.adminActions, record].slice(-MAX_ENTRIES);
+  switch (request.action) {
+    case 'hold':
+      history.hold = request.reason || `held by ${record.convoy.actor}`;
+      break;
+    case 'release':
+      history.hold = undefined;
+      history.heldRun = undefined;
+      break;
+    case 'reset':
+      history.announced = [];
+      history.failed = [];
+      history.knownBad = [];
+      history.lastRollback = undefined;
+      history.heldRun = undefined;
+      history.settledAt = now;
+      history.resets += 1;
+      break;
+    case 'known-bad':
+      if (request.clear) clearFailures(history, request.version);
+      else markKnownBad(history, request.version, now);
+      break;
+    default:
+      assertNever(request);
+  }
+}
+
+export function summarizeService(
+  service: ServiceRef,
+  history: ServiceHistory,
+  lastSuccessful: string | undefined,
+  now: number,
+): ServiceSummary {
+  const { hold, heldRun, lastRollback } = history;
+  const holdReason = hold ?? (heldRun && `${heldRun.version} was rolled back, so its run is not retried`);
+  return {
+    namespace: service.namespace,
+    app_name: service.name,
+    last_successful: lastSuccessful ?? null,
+    verified: history.verified.map(({ version }) => version),
+    known_bad: history.knownBad.map(({ version }) => version).filter((version) => isKnownBad(history, version, now)),
+    held: holdReason !== undefined,
+    hold_reason: holdReason ?? null,
+    last_rollback: lastRollback ? { ...lastRollback, at: new Date(lastRollback.at).toISOString() } : null,
+    audit: history.adminActions,
+  };
+}

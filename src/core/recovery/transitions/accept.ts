@@ -1,0 +1,150 @@
+import type { JsonMap } from '../../object/fields.ts';
+import { isStale } from '../decide.ts';
+import { messageOf } from '../reasons.ts';
+import { isRollingBack } from '../recovery.ts';
+import { EVENT_STATUSES, factOf, runIdOf } from '../report.ts';
+import { announce, clearFailures, isAfter, type Position } from '../service-history.ts';
+import { acceptFailure, ignoreFailure } from './failure.ts';
+import type { Transition } from './transition.ts';
+
+/** Characters of merged metadata; beyond them only the newest event's is kept. */
+const MAX_METADATA = 32 * 1024;
+
+/** Returns whether the report repeats a fact that was seen a moment ago or is still being acted on. */
+export function isDuplicate({ report, recovery, policy, now }: Transition): boolean {
+  const fact = factOf(report);
+  const seen = recovery.facts.find((one) => one.fact === fact);
+  if (seen === undefined || policy.eventIdentity === 'every') return false;
+  const isOpen =
+    recovery.phase.name !== 'Done' && [recovery.report, recovery.queued].some((one) => one && factOf(one) === fact);
+  return isOpen || now - seen.at < policy.duplicateWindow;
+}
+
+/** Applies a new event. Afterwards the recovery holds the answer to it. */
+export function acceptEvent(t: Transition, metadata: JsonMap): void {
+  const { report, recovery } = t;
+  const isFailure = report.status === 'failed' && report.failureType !== undefined;
+  t.audit('deployment_received', { status: report.status, failure_type: report.failureType ?? null });
+  const deployment_id = report.deploymentId;
+  t.answer(
+    isFailure
+      ? { status: 'accepted', deployment_id, recovery_id: recovery.id }
+      : { status: 'acknowledged', deployment_id },
+  );
+  if (!EVENT_STATUSES.includes(report.status)) return;
+
+  const position = t.nextPosition();
+  if (isFailure && isStale(report, t.policy)) {
+    acceptStaleFailure(t);
+  } else if (isOutOfOrder(t, position)) {
+    if (isFailure) ignoreFailure(t, 'out_of_order');
+    else t.audit('event_ignored', { reason: 'out_of_order', message: messageOf({ reason: 'out_of_order' }) });
+  } else {
+    track(t, position, metadata);
+    if (isFailure) acceptFailure(t);
+    else if (report.status === 'success') acceptSuccess(t, position);
+    else if (report.status === 'failed') acceptUntypedFailure(t);
+    else acceptStart(t);
+  }
+}
+
+function isOutOfOrder({ report, recovery, history }: Transition, position: Position): boolean {
+  if (report.attempt < recovery.attempt) return true;
+  return history.announced.some(({ succeeded }) => succeeded !== undefined && isAfter(succeeded, position));
+}
+
+/** Returns whether the recovery is working on a failure, which only another failure or a success may interrupt. */
+function isBusy({ recovery: { phase } }: Transition): boolean {
+  return phase.name === 'Deciding' || phase.name === 'RetryWaiting' || isRollingBack(phase);
+}
+
+/** Updates what the recovery knows about its run. */
+function track(t: Transition, position: Position, metadata: JsonMap): void {
+  const { report, recovery, history, deployment } = t;
+  if (isRerunByHand(t)) recovery.began = position;
+  recovery.attempt = report.attempt;
+  // Failures that were reported before the run id was known count for the run.
+  if (recovery.step === 0 && deployment && runIdOf(deployment.metadata) === undefined)
+    recovery.retryCount = deployment.retry_count;
+  const merged = { ...t.metadata, ...metadata };
+  const kept = JSON.stringify(merged).length > MAX_METADATA ? metadata : merged;
+  t.metadata = runIdOf(kept) === report.runId ? kept : { ...kept, workflow_run_id: report.runId };
+  if (history.heldRun !== undefined && history.heldRun.version !== report.version) {
+    history.heldRun = undefined;
+    t.audit('hold_released');
+  }
+}
+
+/** People go back to an old version by re-running its run. That is a new deployment, and not superseded by those in between. */
+function isRerunByHand({ report, recovery }: Transition): boolean {
+  if (report.isAttemptKnown) return report.attempt > recovery.attempt;
+  const previous = recovery.report;
+  if (previous.status === 'success') return true;
+  const hasEnded = previous.status === 'failed' && recovery.phase.name === 'Done';
+  return hasEnded && (report.status !== 'failed' || report.version !== previous.version);
+}
+
+/** A stale failure is never acted on. If nothing newer is known, the cluster tells whether it is worth an alert. */
+function acceptStaleFailure(t: Transition): void {
+  const { report, recovery } = t;
+  const isOutdated = report.attempt < recovery.attempt || t.lastSuccessful === report.version;
+  if (isBusy(t) || isOutdated) ignoreFailure(t, 'stale_event');
+  else t.enter({ name: 'Deciding' }, t.policy.decisionDeadline);
+}
+
+function acceptStart(t: Transition): void {
+  const { report, recovery, history } = t;
+  const previous = recovery.report;
+  const isSameAttempt = report.attempt === previous.attempt && report.deploymentId === previous.deploymentId;
+  const hasResult = previous.status === 'success' || previous.status === 'failed';
+  const isLate = isSameAttempt && hasResult && (report.isAttemptKnown || isBusy(t));
+  if (isLate || (isRollingBack(recovery.phase) && report.deploymentId === previous.deploymentId)) {
+    t.audit('event_ignored', {
+      reason: 'out_of_order',
+      message: 'Ignored: the deployment has already reported its result',
+    });
+    return;
+  }
+  const status = report.status === 'pending' ? 'pending' : 'in_progress';
+  if (status === 'in_progress')
+    announce(history, { recoveryId: recovery.id, version: report.version, began: recovery.began });
+  t.save(status);
+  if (!isBusy(t) || (!isRollingBack(recovery.phase) && report.attempt > previous.attempt)) t.enter({ name: 'Done' });
+}
+
+function acceptUntypedFailure(t: Transition): void {
+  if (isBusy(t)) {
+    t.audit('event_ignored', {
+      reason: 'failure_type_missing',
+      message: messageOf({ reason: 'failure_type_missing' }),
+    });
+  } else {
+    t.enter({ name: 'Deciding' });
+    t.stop({ reason: 'failure_type_missing' });
+  }
+}
+
+function acceptSuccess(t: Transition, position: Position): void {
+  const { report, recovery, history, now } = t;
+  const { version, deploymentId } = report;
+  const previousVersion = t.lastSuccessful;
+  t.lastSuccessful = version;
+  clearFailures(history, version);
+  announce(history, { recoveryId: recovery.id, version, began: recovery.began, succeeded: position });
+  if (history.lastRollback?.to !== version) history.settledAt = now;
+  t.answer({ status: 'success', deployment_id: deploymentId, message: 'Deployment completed successfully' });
+  recovery.queued = undefined;
+  // A rollback that is half done is finished: stopping it would leave a state that nobody has verified.
+  if (isRollingBack(recovery.phase)) {
+    if (deploymentId !== recovery.report.deploymentId) t.save('success');
+    return;
+  }
+  t.save('success');
+  t.notify({ type: 'deployed', severity: 'info', reason: 'deployed', message: `Deployed ${version}`, previousVersion });
+  if (recovery.decision !== undefined && recovery.report.status !== 'success') {
+    const message = `${version} succeeded after an earlier failure`;
+    recovery.decision = { ...recovery.decision, reason: 'run_succeeded', message };
+    t.notify({ type: 'recovered', severity: 'info', reason: 'run_succeeded', message });
+  }
+  t.enter({ name: 'VerifyingSuccess' });
+}

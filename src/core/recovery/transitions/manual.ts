@@ -1,0 +1,58 @@
+import { decideManual } from '../decide.ts';
+import type { Observation } from '../evidence.ts';
+import { guardRetry, isBlocked } from '../guards.ts';
+import { messageOf, type Outcome } from '../reasons.ts';
+import { isRollingBack } from '../recovery.ts';
+import { announce } from '../service-history.ts';
+import type { ManualRollback } from '../wire.ts';
+import { scheduleRetry } from './failure.ts';
+import { beginRollback } from './rollback.ts';
+import type { Transition } from './transition.ts';
+
+/** Begins a rollback that a person asks for. Returns why not if it is refused. */
+export function requestRollback(
+  t: Transition,
+  request: ManualRollback,
+  live: Required<Observation>['live'],
+): Outcome | undefined {
+  const { id: recoveryId, began } = t.recovery;
+  t.audit('admin_action', { action: 'rollback', force: request.force, message: request.reason });
+  const decision = decideManual(t, request, live);
+  if (!('plan' in decision)) {
+    t.audit('rollback_failed', { reason: decision.reason, error: t.decided(decision).message });
+    t.save('failed');
+    return decision;
+  }
+  // Pending retries must not deploy over what a person has chosen.
+  announce(t.history, { recoveryId, version: decision.plan.to.version, began });
+  beginRollback(t, decision.plan);
+  return undefined;
+}
+
+/** Schedules a retry that a person asks for. Returns why not if it is refused. */
+export function requestRetry(t: Transition, actor: string): Outcome | undefined {
+  const { report, recovery } = t;
+  t.report = {
+    ...report,
+    origin: { ...report.origin, sender: actor },
+    attempt: recovery.attempt,
+    isAttemptKnown: false,
+    sentAt: undefined,
+    receivedAt: t.now,
+  };
+  const refusal = retryRefusal(t);
+  t.audit('admin_action', { action: 'retry', message: refusal && messageOf(refusal) });
+  if (refusal === undefined) scheduleRetry(t, 0, true);
+  return refusal;
+}
+
+function retryRefusal(t: Transition): Outcome | undefined {
+  const {
+    report,
+    recovery: { phase },
+  } = t;
+  if (isRollingBack(phase) || isBlocked(t)) return { reason: 'recovery_in_progress' };
+  if (report.runId === undefined) return { reason: 'missing_workflow_run_id' };
+  if (report.status === 'success') return { reason: 'run_succeeded' };
+  return guardRetry(t, 'manual');
+}

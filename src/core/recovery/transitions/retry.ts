@@ -1,0 +1,159 @@
+import { assertNever } from '../../object/assert-never.ts';
+import { DAY, MINUTE } from '../../object/time-units.ts';
+import type { RerunOutcome, Run, RunRead } from '../ci-run.ts';
+import { guardRetry, isBlocked } from '../guards.ts';
+import type { Outcome } from '../reasons.ts';
+import type { PhaseOf } from '../recovery.ts';
+import { clearFailures } from '../service-history.ts';
+import { acceptFailure } from './failure.ts';
+import type { Transition } from './transition.ts';
+
+type Waiting = PhaseOf<'RetryWaiting'>;
+/** A retry that knows which attempt it re-runs. */
+type Bound = Waiting & { readonly attempt: number };
+
+// GitHub's limits. Above the second it accepts a request and then fails the run.
+const MAX_RUN_AGE = 30 * DAY;
+const MAX_RERUNS = 50;
+
+/** Checks a retry that is due. Returns whether it may go on; if not, it is stopped or postponed. */
+export function mayRetry(t: Transition, phase: Waiting): boolean {
+  const refusal = guardRetry(t, phase.isManual ? 'manual' : 'automatic');
+  if (refusal !== undefined) t.stop(refusal);
+  else if (isBlocked(t)) t.enter(phase, t.policy.rolloutPollInterval);
+  else return true;
+  return false;
+}
+
+/** Applies what the CI system says about the run. Returns the phase that records the intent if a re-run is to be requested now. */
+export function applyRun(t: Transition, phase: Waiting, run: RunRead): Bound | undefined {
+  if (!mayRetry(t, phase)) return undefined;
+  const { workflows } = t.report.origin;
+  if (run.kind === 'rateLimited' || run.kind === 'noAnswer') {
+    waitForCi(t, phase, run);
+  } else if (workflows !== undefined && !(run.kind === 'run' && workflows.includes(run.workflow))) {
+    t.stop({ reason: 'retry_refused_workflow' });
+  } else if (run.kind === 'run') {
+    return applyReadableRun(t, { ...phase, attempt: phase.attempt ?? failedAttempt(t, run) }, run);
+  } else if (phase.isSent) {
+    t.stop({ reason: 'run_unreadable' });
+  } else {
+    return recordIntent(t, { ...phase, attempt: phase.attempt ?? t.report.attempt });
+  }
+  return undefined;
+}
+
+/** Returns which attempt has failed. Unless the sender says, it is the one that had started when the event arrived. */
+function failedAttempt({ report }: Transition, run: Run): number {
+  const hadStarted = run.startedAt !== undefined && run.startedAt <= report.receivedAt;
+  return !report.isAttemptKnown && hadStarted ? run.attempt : Math.min(report.attempt, run.attempt);
+}
+
+function applyReadableRun(t: Transition, phase: Bound, run: Run): Bound | undefined {
+  if (run.attempt > phase.attempt) adoptRerun(t, run);
+  else if (run.state === 'running') waitForRun(t, phase);
+  else if (run.state === 'passed' && !phase.hasPassed) t.enter({ ...phase, hasPassed: true });
+  else if (run.state === 'passed' && phase.isHealthy) dropRetry(t);
+  else if (run.state === 'passed' && t.policy.rerunMode === 'failed-jobs') t.stop({ reason: 'nothing_to_retry' });
+  else if (t.now - (run.createdAt ?? t.now) > MAX_RUN_AGE) refuseRetry(t, phase, { reason: 'retry_refused_too_old' });
+  else if (run.attempt > MAX_RERUNS) refuseRetry(t, phase, { reason: 'retry_refused_rerun_cap' });
+  else return recordIntent(t, phase);
+  return undefined;
+}
+
+/** From here on events count for the next attempt: the re-run may report before the response to the request is stored. */
+function recordIntent(t: Transition, phase: Bound): Bound {
+  const intent = { ...phase, isSent: true };
+  t.recovery.attempt = Math.max(t.report.attempt, phase.attempt) + 1;
+  t.enter(intent);
+  return intent;
+}
+
+/** Applies the response to a re-run request. */
+export function applyRerun(t: Transition, intent: Waiting, outcome: RerunOutcome): void {
+  if (outcome.kind === 'accepted') {
+    t.enter({ name: 'RetryIssued' }, t.policy.rerunReportMax);
+    return;
+  }
+  const phase = { ...intent, isSent: outcome.kind === 'noAnswer' };
+  if (!phase.isSent) t.recovery.attempt = t.report.attempt;
+  if (outcome.kind === 'stillRunning') waitForRun(t, phase);
+  else if (outcome.kind === 'refused')
+    refuseRetry(t, phase, { reason: `retry_refused_${outcome.reason}`, detail: outcome.detail });
+  else waitForCi(t, phase, outcome);
+}
+
+export function auditRerun(t: Transition, attempt: number): void {
+  const { runId } = t.report;
+  t.audit('retry_issued', {
+    workflow_run_id: runId,
+    run_attempt: attempt,
+    message: `Attempt ${attempt} of run ${runId} has started`,
+  });
+}
+
+/** Takes a re-run as the retry, whoever asked for it: convoy before a crash, another service of the same run, or a person. */
+function adoptRerun(t: Transition, run: Run): void {
+  t.recovery.attempt = Math.max(t.report.attempt + 1, run.attempt);
+  auditRerun(t, run.attempt);
+  if (run.state !== 'failed') {
+    t.enter({ name: 'RetryIssued' }, t.policy.rerunReportMax);
+    return;
+  }
+  // Its event was lost, or convoy was down when it was sent.
+  t.report = { ...t.report, attempt: t.recovery.attempt, isAttemptKnown: true, sentAt: undefined, receivedAt: t.now };
+  t.answer({ status: 'accepted', deployment_id: t.report.deploymentId, recovery_id: t.recovery.id });
+  acceptFailure(t);
+}
+
+function dropRetry(t: Transition): void {
+  const { reason, message } = t.decided({ reason: 'run_succeeded' });
+  t.audit('event_ignored', { reason, message });
+  clearFailures(t.history, t.report.version);
+  t.save('success');
+  t.finish();
+}
+
+function refuseRetry(t: Transition, phase: Waiting, outcome: Outcome): void {
+  if (t.policy.onRetryRefused === 'decide' && !phase.isManual) t.enter({ name: 'Deciding', isRetryRefused: true });
+  else t.stop(outcome);
+}
+
+/** The event comes from inside the run, and GitHub re-runs only completed runs. Waiting costs no retry. */
+function waitForRun(t: Transition, phase: Waiting): void {
+  if (hasWaitedTooLong(t, phase)) {
+    t.stop({ reason: 'run_never_completed' });
+    return;
+  }
+  if (!phase.isPolling) t.audit('retry_waiting', { message: `Waiting for run ${t.report.runId} to complete` });
+  t.enter({ ...phase, isPolling: true }, t.jittered(t.policy.runPollInterval));
+}
+
+function waitForCi(
+  t: Transition,
+  phase: Waiting,
+  problem: Extract<RunRead, { kind: 'rateLimited' | 'noAnswer' }>,
+): void {
+  switch (problem.kind) {
+    case 'rateLimited': {
+      const rateLimits = (phase.rateLimits ?? 0) + 1;
+      t.enter({ ...phase, rateLimits }, t.jittered(rateLimitDelay(phase, problem.retryAfter)));
+      break;
+    }
+    case 'noAnswer':
+      if (hasWaitedTooLong(t, phase)) t.stop({ reason: 'ci_unavailable', detail: problem.detail });
+      else t.enter(phase, t.jittered(t.policy.runPollInterval));
+      break;
+    default:
+      assertNever(problem);
+  }
+}
+
+/** Returns the ms to wait after a rate limit. GitHub's limits reset within an hour. */
+export function rateLimitDelay({ rateLimits = 0 }: Waiting, retryAfter: number | undefined): number {
+  return Math.min(retryAfter ?? MINUTE * 2 ** rateLimits, 61 * MINUTE);
+}
+
+function hasWaitedTooLong({ now, policy }: Transition, { notBefore }: Waiting): boolean {
+  return now - notBefore >= policy.rerunWaitMax;
+}

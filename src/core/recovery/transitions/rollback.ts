@@ -1,0 +1,227 @@
+import { MINUTE, SECOND } from '../../object/time-units.ts';
+import { withRollback } from '../circuit.ts';
+import { guardRollback } from '../guards.ts';
+import { addCheck, type HealthCheck } from '../health.ts';
+import { imageManagers } from '../owner.ts';
+import { type PhaseOf, type RollbackPhase, type RollbackPlan, serviceKey } from '../recovery.ts';
+import { type Failure, isRolledOut, pollRollout, rolloutLimit } from '../rollout.ts';
+import { clearFailures, markKnownBad, markVerified } from '../service-history.ts';
+import { imageOf, lastRecoveryOf, statusCount, type Workload } from '../workload.ts';
+import type { Transition } from './transition.ts';
+
+/** How long a patch is repeated while the API server or an admission webhook is down. */
+const PATCH_LIMIT = 15 * MINUTE;
+const MAX_PATCH_DELAY = MINUTE;
+
+/** An error that a step of a rollback threw. */
+export interface StepError {
+  readonly type: string;
+  readonly message: string;
+  readonly isTransient: boolean;
+}
+
+export function beginRollback(t: Transition, plan: RollbackPlan): void {
+  const { recovery, policy, now } = t;
+  const { from, to, trigger } = plan;
+  if (trigger === 'automatic') {
+    if (t.circuit.openUntil !== undefined) t.audit('circuit_closed');
+    t.circuit = withRollback(t.circuit, serviceKey(recovery.service), now);
+  }
+  t.history.rollingBack = { recoveryId: recovery.id, until: now + policy.maxRecoveryAge };
+  t.previousVersion = to.version;
+  t.enter({ name: 'Patching', plan, tries: 0 });
+  const { reason, message } = t.decided(
+    {
+      reason: trigger === 'automatic' ? 'retries_exhausted' : 'manual',
+      detail: `from ${from.version} to ${to.version}`,
+    },
+    { previous_version: to.version },
+  );
+  t.save('rolling_back');
+  t.audit('rollback_initiated', {
+    target_version: to.version,
+    from_image: from.image,
+    to_image: to.image,
+    reason,
+    message,
+  });
+}
+
+/** Returns whether the patch is to be sent. If it was applied before a crash, or a guard stops it, the recovery moves on. */
+export function mayPatch(t: Transition, plan: RollbackPlan, workload: Workload): boolean {
+  const image = imageOf(workload.deployment, plan.container);
+  const isSameObject = workload.metadata.uid === plan.uid;
+  if (isSameObject && (lastRecoveryOf(workload)['id'] === plan.id || image === plan.to.image)) {
+    awaitRollout(t, plan, workload);
+    return false;
+  }
+  const isSuperseded = isSameObject && image !== plan.from.image;
+  const refusal = isSuperseded
+    ? ({ reason: 'superseded', detail: image } as const)
+    : guardRollback(t, { workload, plan });
+  if (refusal !== undefined) t.stop(refusal);
+  return refusal === undefined;
+}
+
+/** Applies the API server's response to the patch. */
+export function applyPatched(t: Transition, plan: RollbackPlan, patched: Workload): void {
+  const image = imageOf(patched.deployment, plan.container);
+  if (image === plan.to.image) {
+    awaitRollout(t, plan, patched);
+  } else {
+    const failure = `the image is ${image} instead of ${plan.to.image}; a mutating webhook may have changed it`;
+    failRollback(t, plan, 'not_applied', { failure, cause: 'environment' });
+  }
+}
+
+function awaitRollout(t: Transition, plan: RollbackPlan, workload: Workload): void {
+  const { now, policy } = t;
+  t.history.lastRollback = { from: plan.from.version, to: plan.to.version, at: now };
+  const deadline = Math.min(now + rolloutLimit(workload), now + policy.maxRecoveryAge);
+  t.enter(
+    { name: 'WaitingRollout', plan, rollout: { since: now, deadline } },
+    Math.min(SECOND, policy.rolloutPollInterval),
+  );
+}
+
+export function applyRollout(t: Transition, phase: PhaseOf<'WaitingRollout'>, workload: Workload): void {
+  const { plan } = phase;
+  const { now, policy } = t;
+  if (!keepsTarget(t, plan, workload)) return;
+  if (workload.desired === 0) {
+    endUnverified(t, 'the Deployment has no replicas');
+  } else if (isRolledOut(workload)) {
+    const settle = policy.healthSource === 'http' ? 0 : policy.healthSettle;
+    t.audit('health_check_started', { timeout_seconds: policy.healthDeadline / SECOND });
+    t.enter({ name: 'VerifyingHealth', plan, health: { since: now, deadline: now + policy.healthDeadline, settle } });
+  } else {
+    const rollout = pollRollout(workload, phase.rollout, now);
+    if ('failure' in rollout) failRollback(t, plan, 'rollout_failed', rollout);
+    else t.enter({ ...phase, rollout }, policy.rolloutPollInterval);
+  }
+}
+
+export function applyHealth(
+  t: Transition,
+  phase: PhaseOf<'VerifyingHealth'>,
+  workload: Workload,
+  check: HealthCheck,
+): void {
+  const { plan, health } = phase;
+  if (!keepsTarget(t, plan, workload)) return;
+  const result = addCheck(health, check, t.now);
+  const details = {
+    duration_seconds: t.secondsSince(health.since),
+    ready_replicas: statusCount(workload, 'readyReplicas'),
+    desired_replicas: workload.desired,
+  };
+  if (result.state === 'pending') {
+    t.enter({ ...phase, health: result.progress }, t.policy.healthInterval);
+  } else if (result.state === 'healthy') {
+    t.audit('health_check_passed', details);
+    completeRollback(t, plan);
+  } else {
+    t.audit('health_check_failed', { ...details, error: result.failure });
+    if (result.state === 'unverified') endUnverified(t, result.failure);
+    else failRollback(t, plan, 'unhealthy', result);
+  }
+}
+
+function completeRollback(t: Transition, plan: RollbackPlan): void {
+  const { recovery, history, policy, now } = t;
+  const { from, to, container, notes, trigger } = plan;
+  const reason = trigger === 'automatic' ? 'retries_exhausted' : 'manual';
+  const message = [`Rolled back from ${from.version} to ${to.version}.`, ...notes].join(' ');
+  recovery.decision = { action: 'rollback', reason, message };
+  t.audit('rollback_completed', { duration_seconds: t.secondsSince(plan.startedAt), message });
+  clearFailures(history, to.version);
+  markVerified(history, { ...to, container });
+  if (from.version !== to.version) {
+    condemn(t, from.version);
+    history.heldRun = { recoveryId: recovery.id, version: from.version };
+    t.audit('hold_set');
+  }
+  t.save('rolled_back');
+  t.notify({
+    type: 'rolledBack',
+    severity: 'warning',
+    reason,
+    message,
+    version: to.version,
+    previousVersion: from.version,
+  });
+  t.finish({ name: 'Watching', plan, until: now + policy.stayWindow }, policy.rolloutPollInterval);
+}
+
+/** Checks that a completed rollback stays. `workload` is undefined if it can't be read. */
+export function applyWatch(t: Transition, phase: PhaseOf<'Watching'>, workload: Workload | undefined): void {
+  const { plan, until } = phase;
+  const image = workload === undefined ? plan.to.image : imageOf(workload.deployment, plan.container);
+  // A later rollback, for example one that a person asked for, is no revert.
+  const isLatest = t.history.rollingBack === undefined && t.history.lastRollback?.to === plan.to.version;
+  if (image === plan.to.image && t.now < until) t.enter(phase, t.policy.rolloutPollInterval);
+  else if (workload && image !== plan.to.image && image === plan.from.image && isLatest) endReverted(t, workload);
+  else t.finish();
+}
+
+/** Repeats the step after a transient error until its deadline. Any other error fails the rollback. */
+export function applyError(t: Transition, phase: RollbackPhase, error: StepError): void {
+  const interval = t.policy.rolloutPollInterval;
+  if (error.isTransient && t.now < deadlineOf(phase)) {
+    if (phase.name !== 'Patching') t.enter(phase, interval);
+    else t.enter({ ...phase, tries: phase.tries + 1 }, Math.min(interval * 2 ** phase.tries, MAX_PATCH_DELAY));
+    return;
+  }
+  const failure = `${error.type}: ${error.message}`;
+  if (phase.name === 'VerifyingHealth')
+    t.audit('health_check_failed', { duration_seconds: t.secondsSince(phase.health.since), error: failure });
+  failRollback(t, phase.plan, error.type, { failure, cause: 'environment' });
+}
+
+function deadlineOf(phase: RollbackPhase): number {
+  if (phase.name === 'Patching') return phase.plan.startedAt + PATCH_LIMIT;
+  return phase.name === 'WaitingRollout' ? phase.rollout.deadline : phase.health.deadline;
+}
+
+/** Returns whether the Deployment still has the target image; if not, ends the recovery. convoy never patches twice. */
+function keepsTarget(t: Transition, plan: RollbackPlan, workload: Workload): boolean {
+  const image = imageOf(workload.deployment, plan.container);
+  if (workload.metadata.uid !== plan.uid) t.stop({ reason: 'replaced' });
+  else if (image === plan.to.image) return true;
+  else if (image === plan.from.image) endReverted(t, workload);
+  else t.stop({ reason: 'superseded', detail: image });
+  return false;
+}
+
+function endReverted(t: Transition, workload: Workload): void {
+  const manager = imageManagers(workload)[0]?.name ?? 'unknown';
+  t.audit('rollback_reverted', { manager });
+  t.stop({ reason: 'rollback_reverted', detail: `set by ${manager}` });
+}
+
+function endUnverified(t: Transition, error: string): void {
+  t.audit('rollback_unverified', { error });
+  t.stop({ reason: 'rollback_unverified', detail: error });
+}
+
+function failRollback(t: Transition, plan: RollbackPlan, type: string, { failure, cause }: Failure): void {
+  const { version } = plan.to;
+  t.audit('rollback_failed', {
+    error: failure,
+    error_type: type,
+    target_version: version,
+    duration_seconds: t.secondsSince(plan.startedAt),
+  });
+  if (cause === 'version') {
+    markKnownBad(t.history, version, t.now);
+    t.audit('known_bad_added', { version });
+  }
+  t.stop({ reason: 'rollback_failed', detail: `to ${version}: ${failure}` });
+}
+
+/** Marks a version as known bad. If it is the last success, the newest verified version takes its place. */
+export function condemn(t: Transition, version: string): void {
+  markKnownBad(t.history, version, t.now);
+  if (t.lastSuccessful === version) t.lastSuccessful = t.history.verified[0]?.version;
+  t.audit('known_bad_added', { version });
+}

@@ -1,0 +1,59 @@
+import { newerDeployment } from '../guards.ts';
+import { addCheck, type HealthCheck } from '../health.ts';
+import type { PhaseOf } from '../recovery.ts';
+import { pollRollout, rolloutLimit } from '../rollout.ts';
+import { markVerified } from '../service-history.ts';
+import type { Container, Workload } from '../workload.ts';
+import { condemn } from './rollback.ts';
+import type { Transition } from './transition.ts';
+
+type Verifying = PhaseOf<'VerifyingSuccess'>;
+
+/** Waits for a successful version to show up on the cluster: a GitOps tool applies it after the pipeline has ended. */
+export function awaitVersion(t: Transition, phase: Verifying, problem: string): void {
+  if (newerDeployment(t) !== undefined || t.lastSuccessful !== t.report.version) t.finish();
+  else if (t.now - t.report.receivedAt < t.policy.healthDeadline) t.enter(phase, t.policy.healthInterval);
+  else leaveUnverified(t, problem);
+}
+
+/** Applies a poll of the unfinished rollout of a version that was reported as successful. */
+export function applyClaimedRollout(t: Transition, phase: Verifying, workload: Workload): void {
+  const { now, policy } = t;
+  const deadline = now + Math.min(rolloutLimit(workload), policy.maxRecoveryAge);
+  const rollout = pollRollout(workload, phase.rollout ?? { since: now, deadline }, now);
+  if (!('failure' in rollout)) t.enter({ name: 'VerifyingSuccess', rollout }, policy.rolloutPollInterval);
+  else if (rollout.cause === 'version') refute(t, rollout.failure);
+  else leaveUnverified(t, rollout.failure);
+}
+
+/** Applies a health check. A failed HTTP probe refutes nothing: the port or the path may be wrong. */
+export function applyClaimedHealth(t: Transition, phase: Verifying, container: Container, check: HealthCheck): void {
+  const { now, policy } = t;
+  const progress = phase.health ?? { since: now, deadline: now + policy.healthDeadline, settle: policy.healthSettle };
+  const result = addCheck(progress, check, now);
+  if (result.state === 'pending') {
+    t.enter({ ...phase, health: result.progress }, policy.healthInterval);
+  } else if (result.state === 'healthy') {
+    markVerified(t.history, { version: t.report.version, image: container.image, container: container.name });
+    t.finish();
+  } else if (check.result === 'degraded') {
+    refute(t, result.failure);
+  } else {
+    leaveUnverified(t, result.failure);
+  }
+}
+
+function refute(t: Transition, detail: string): void {
+  condemn(t, t.report.version);
+  t.stop({ reason: 'success_refuted', detail });
+}
+
+/** Keeps the version as a rollback target on the pipeline's word, and notifies once for the service. */
+export function leaveUnverified(t: Transition, problem: string): void {
+  if (!t.history.isUnverifiable) {
+    const message = `The success of ${t.report.version} could not be verified (${problem})`;
+    t.notify({ type: 'failed', severity: 'info', reason: 'success_unverified', message });
+  }
+  t.history.isUnverifiable = true;
+  t.finish();
+}
