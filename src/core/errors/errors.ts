@@ -214,6 +214,52 @@ export const ERRORS = {
     message: '{path} cannot be written ({reason})',
     mend: 'name a file in a folder that exists and that you may write to',
   },
+  StoreLocked: {
+    ...usage,
+    httpStatus: 409,
+    message: 'the store {path} is in use by another process',
+    mend: 'stop that process, or set REDIS_URL to run several replicas',
+  },
+  StoreOnNetwork: {
+    ...usage,
+    message: 'the store {path} is on {filesystem}, where SQLite cannot lock it safely',
+    mend: 'set SQLITE_PATH to a local disk or a block volume, or set REDIS_URL',
+  },
+  StoreVersionUnknown: {
+    ...usage,
+    message: 'the store {store} has schema version {found}, but this convoy supports version {supported}',
+    mend: 'run the version of convoy that wrote it, or use an empty store',
+  },
+  StoreUnusable: {
+    ...usage,
+    message: 'cannot open the store {path}: {reason}',
+    mend: 'set SQLITE_PATH to a store of convoy or a new file, in a writable folder with free space',
+  },
+  RedisUrlInvalid: {
+    ...usage,
+    message: 'the Redis URL is invalid',
+    mend: 'write redis://[USER:PASSWORD@]HOST[:PORT][/DB], or rediss:// for TLS, and percent-encode the password',
+  },
+  RedisRefused: {
+    ...usage,
+    message: 'Redis at {address} refused the connection: {reason}',
+    mend: 'check the user, its permissions, the password and the database number in REDIS_URL',
+  },
+  RedisClusterMode: {
+    ...usage,
+    message: 'Redis at {address} runs in cluster mode, which cannot write several keys atomically',
+    mend: 'use a server with `cluster-enabled no`',
+  },
+  RedisNotDurable: {
+    ...usage,
+    message: 'Redis at {address} cannot confirm that writes are on disk',
+    mend: 'use Redis 7.2 or later, or Valkey, with `appendonly yes`, or unset REDIS_DURABILITY',
+  },
+  GitHubKeyInvalid: {
+    ...usage,
+    message: 'the private key of GitHub App {appId} is not an RSA key in PEM format',
+    mend: "set GITHUB_APP_PRIVATE_KEY_FILE to the .pem file from the App's settings",
+  },
   ObjectsMissing: {
     ...usage,
     message: 'no objects are named',
