@@ -267,6 +267,7 @@ export const ERRORS = {
   },
   RenderUnknown: { ...usage, httpStatus: 404, message: 'release {name} has no render "{render}"', mend: '{hint}' },
   DiffImpossible: { ...unreadable, message: 'release {name} cannot be compared: {reason}', mend: '{hint}' },
+  SettingsInvalid: { ...usage, message: 'the recovery settings are invalid', mend: 'fix these environment variables' },
   KubeconfigUnusable: { ...usage, message: '{what}', mend: '{mend}' },
   ClusterUnreachable: { ...unreachable, message: '{what}', mend: '{mend}' },
   ClusterRefused: { ...unreachable, retry: 'terminal', message: '{what}', mend: '{mend}' },
