@@ -10,6 +10,10 @@ export interface Notification {
   readonly type: 'deployed' | 'failed' | 'rolledBack' | 'recovered';
   readonly severity: Severity;
   readonly subject: { readonly kind: 'Deployment' | 'Release'; readonly namespace: string; readonly name: string };
+  /** The Git commit that succeeded, failed or was rolled back from. `repository` is `host/path` in lower case. */
+  readonly commit?: { readonly repository: string; readonly sha: string } | undefined;
+  /** Links `recovered` to the `failed` before it. */
+  readonly incidentId?: string | undefined;
   readonly reason: string;
   readonly message: string;
   /** The version that was deployed, failed or was restored. */
