@@ -44,6 +44,8 @@ export class ReleaseMemory {
   #render: Render | undefined;
   /** The request by annotation for which the source was read anew. */
   annotated = '';
+  /** The last seen value of the annotation fetch-requested. */
+  fetchRequest: string | undefined;
   readonly requests = new Set<SyncReason>();
   /** Whether what is being applied is so large that Releases like it are worked on one after another. */
   isLarge = false;

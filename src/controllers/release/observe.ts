@@ -11,7 +11,7 @@ import {
 } from '../../core/release/attempt/index.ts';
 import { entriesOfPlan, planOf, type Render, storedRender } from '../../core/release/index.ts';
 import { entriesOf } from '../../core/release/inventory/index.ts';
-import { SYNC_REQUESTED } from '../../core/release/names.ts';
+import { FETCH_REQUESTED, SYNC_REQUESTED } from '../../core/release/names.ts';
 import { inSlices } from '../../runtime/in-slices.ts';
 import { splitKey } from '../../runtime/object-key.ts';
 import { isDefinitionGoing } from './definitions.ts';
@@ -30,6 +30,7 @@ export async function observe(visit: Visit): Promise<Observed> {
   memory.stored ??= await findStored(visit);
   const annotated = annotatedRequest(release);
   if (annotated === 'Manual') readAnew(visit);
+  noteFetchRequest(visit);
   const namespaceTerminating = deleting && (await isGoing(visit));
   const letGo = deleting ? await reasonToLetGo(visit) : '';
   const plan = letGo === '' ? await planOfAttempt(visit, deleting) : undefined;
@@ -54,6 +55,13 @@ function readAnew({ memory, release }: Visit): void {
   const request = release.metadata.annotations[SYNC_REQUESTED] ?? '';
   if (memory.annotated !== request) memory.forgetSource();
   memory.annotated = request;
+}
+
+/** Makes the source due once for each value of the annotation. */
+function noteFetchRequest({ memory, release }: Visit): void {
+  const request = release.metadata.annotations[FETCH_REQUESTED];
+  if (memory.fetchRequest !== request) memory.forgetSource();
+  memory.fetchRequest = request;
 }
 
 /** What was read counts until the interval is over, and only for the spec that it was read for. */

@@ -35,6 +35,8 @@ export const HOOK_RUN = `${PREFIX}hook-run`;
 // Annotations of a Release.
 export const ROLLBACK_TO = `${PREFIX}rollback-to`;
 export const SYNC_REQUESTED = `${PREFIX}sync-requested`;
+/** Each new value makes the Release fetch its source. Separate from SYNC_REQUESTED, so that a push can't overwrite a pending sync. */
+export const FETCH_REQUESTED = `${PREFIX}fetch-requested`;
 export const SKIP_HOOKS = `${PREFIX}skip-hooks`;
 export const ORPHAN = `${PREFIX}orphan`;
 

@@ -1,0 +1,47 @@
+import { randomUUID } from 'node:crypto';
+import { RELEASES, readRelease } from '../../core/api/index.ts';
+import type { KubernetesObject } from '../../core/object/kubernetes-object.ts';
+import { readMetadata } from '../../core/object/metadata.ts';
+import { SECOND } from '../../core/object/time-units.ts';
+import { gitSourceOf, isAffectedBy, type Push } from '../../core/release/git-source.ts';
+import { FETCH_REQUESTED } from '../../core/release/names.ts';
+import type { Cluster } from '../../ports/cluster.ts';
+import { TransportError } from '../../ports/errors.ts';
+import type { Informer } from '../../runtime/informer.ts';
+import { found } from './found.ts';
+
+/** GitHub waits 10 s for the response to a webhook. */
+const CACHE_SYNC_TIMEOUT = 5 * SECOND;
+
+/** Returns how many Releases were asked to fetch. Throws ApiError or TransportError; repeating the call is safe. */
+export type OnPush = (push: Push, mayTouch: (namespace: string) => boolean) => Promise<number>;
+
+/**
+ * Returns a function that makes the Releases of a pushed repository fetch now, exactly as they do when their interval ends. The request is
+ * an annotation, so it reaches the replica that owns the Release.
+ */
+export function pushHandler(cluster: Pick<Cluster, 'patch'>, releases: Informer): OnPush {
+  return async (push, mayTouch) => {
+    if (!(await releases.synced(AbortSignal.timeout(CACHE_SYNC_TIMEOUT)))) {
+      throw new TransportError('timeout', 'the cache of Releases has not synced yet');
+    }
+    const patch = { metadata: { annotations: { [FETCH_REQUESTED]: randomUUID() } } };
+    const patches = releases.store
+      .list()
+      .filter((object) => shouldFetch(object, push))
+      .map(readMetadata)
+      .filter(({ namespace }) => mayTouch(namespace))
+      .map(({ namespace, name }) =>
+        found(cluster.patch({ type: RELEASES, namespace, name }, 'merge', patch, { fieldManager: 'convoy-sync' })),
+      );
+    return (await Promise.all(patches)).filter((patched) => patched !== undefined).length;
+  };
+}
+
+function shouldFetch(object: KubernetesObject, push: Push): boolean {
+  const read = readRelease(object);
+  if ('problem' in read) return false;
+  const { spec, metadata } = read.value;
+  const source = gitSourceOf(spec);
+  return source !== undefined && !spec.suspend && metadata.deletionTimestamp === '' && isAffectedBy(source, push);
+}
