@@ -1,0 +1,123 @@
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { openSqliteStore } from '../../src/adapters/stores/sqlite/index.ts';
+import { releaseNotificationController } from '../../src/controllers/notifications/release-notifications.ts';
+import { RELEASES } from '../../src/core/api/index.ts';
+import { field } from '../../src/core/object/fields.ts';
+import { ROLLBACK_TO } from '../../src/core/release/names.ts';
+import type { Outbox } from '../../src/ports/outbox.ts';
+import { type RecoveryStore, StoreError } from '../../src/ports/recovery-store.ts';
+import { Informer } from '../../src/runtime/informer.ts';
+import { controllerContext } from '../../src/testing/controller-context.ts';
+import { deployment, RunningReleases } from './release-world.ts';
+
+const SHOP = { type: RELEASES, namespace: 'default', name: 'shop' };
+let world: RunningReleases;
+let store: RecoveryStore;
+let rows = 0;
+const stops: (() => Promise<void>)[] = [];
+
+beforeEach(async () => {
+  world = new RunningReleases();
+  store = await openSqliteStore({ path: ':memory:', clock: world.clock });
+  await world.start();
+});
+afterEach(async () => {
+  await stopReplicas();
+  await world.stop();
+  await store.close();
+});
+
+/** Gives each call its own row, so that a duplicate shows. */
+const outbox: Outbox = ({ type, version }) => ({
+  writes: [{ key: `row${rows++}`, value: `${type} ${version}` }],
+  timers: [],
+});
+
+async function notified(): Promise<readonly string[]> {
+  await world.pass(2000);
+  const { values } = await store.read(Array.from({ length: rows }, (_, row) => `row${row}`));
+  return values.filter((value) => value !== undefined);
+}
+
+async function startReplica(): Promise<Informer> {
+  const { cluster, clock } = world;
+  const releases = new Informer({ cluster, clock, path: { type: RELEASES, namespace: '' } });
+  const controller = releaseNotificationController(controllerContext(clock), { cluster, releases, store, outbox });
+  const stop = new AbortController();
+  const running = Promise.all([releases.run(stop.signal), controller.run(stop.signal)]);
+  stops.push(async () => {
+    stop.abort();
+    await running;
+  });
+  await world.pass(1000);
+  return releases;
+}
+
+const stopReplicas = () => Promise.all(stops.splice(0).map((stop) => stop()));
+
+async function deploy(image: string, health = 'True'): Promise<void> {
+  const objects = [deployment('web', image)];
+  if (world.get('Release', 'shop') === undefined) world.release('shop', objects);
+  else await world.cluster.patch(SHOP, 'merge', { spec: { source: { inline: { objects } } } });
+  await world.pass(5000);
+  await world.until(health, () => world.conditions()['Healthy']?.startsWith(health) === true, 900_000);
+}
+
+it('two replicas notify once of a deployment, a failure, a rollback and a fix', async () => {
+  await Promise.all([startReplica(), startReplica()]);
+  await deploy('web:1');
+  await deploy('web:broken', 'False Degraded');
+  const annotations = { [ROLLBACK_TO]: field(world.status()['lastHealthy'], 'renderRef') };
+  await world.cluster.patch(SHOP, 'merge', { metadata: { annotations } });
+  await world.until('rolled back', () => world.conditions()['Ready']?.includes('RolledBack') === true);
+  await deploy('web:3');
+  expect(await notified()).toEqual([
+    'deployed inline@1',
+    'failed inline@2',
+    'rolledBack inline@1',
+    'deployed inline@3',
+    'recovered inline@3',
+  ]);
+});
+
+it('the first start is silent, and a restart reports only what changed meanwhile', async () => {
+  await deploy('web:1');
+  await startReplica();
+  await stopReplicas();
+  await deploy('web:2');
+  await startReplica();
+  await stopReplicas();
+  await startReplica();
+  expect(await notified()).toEqual(['deployed inline@2']);
+});
+
+it('a Release that is recreated while no replica runs counts as new', async () => {
+  await startReplica();
+  await deploy('web:1');
+  expect(await notified()).toHaveLength(1);
+  await stopReplicas();
+  await world.cluster.delete(SHOP);
+  await world.until('deleted', () => world.get('Release', 'shop') === undefined);
+  await deploy('web:1');
+  await startReplica();
+  expect(await notified()).toEqual(['deployed inline@1', 'deployed inline@1']);
+});
+
+it('a replica with a stale cache does not repeat an old state', async () => {
+  const [stale] = await Promise.all([startReplica(), startReplica()]);
+  await deploy('web:1');
+  await world.pass(2000);
+  vi.spyOn(stale.store, 'get').mockReturnValue(world.get('Release', 'shop'));
+  await deploy('web:2');
+  await world.cluster.patch(SHOP, 'merge', { metadata: { labels: { touched: 'true' } } });
+  expect(await notified()).toEqual(['deployed inline@1', 'deployed inline@2']);
+});
+
+it('a deployment during an outage of the store is notified afterwards', async () => {
+  await startReplica();
+  const outage = vi.spyOn(store, 'commit').mockRejectedValue(new StoreError('down'));
+  await deploy('web:1');
+  outage.mockRestore();
+  await world.pass(1_000_000);
+  expect(await notified()).toEqual(['deployed inline@1']);
+});
