@@ -1,7 +1,7 @@
 import type { ClusterChoice } from './live/connection.ts';
 
 /** What the operator can do, each on its own. */
-export const CONTROLLERS = ['release', 'observer', 'services'] as const;
+export const CONTROLLERS = ['release', 'observer', 'services', 'recovery'] as const;
 export type ControllerName = (typeof CONTROLLERS)[number];
 
 /** The ServiceAccount of its namespace that a Release is applied as when it names none. */

@@ -65,7 +65,7 @@ describe('convoy operator', () => {
 
   it.each([
     [['--controllers', 'releases'], '--controllers: there is no controller "releases"; did you mean release?'],
-    [['--controllers', ''], '--controllers: there is no controller ""; use release, observer, services'],
+    [['--controllers', ''], '--controllers: there is no controller ""; use release, observer, services, recovery'],
     [['--shards', '0'], '--shards is no whole number from 1 to 256: 0; write digits alone, for example --shards 4'],
     [['--shards', '4', '--leader-elect'], '--leader-elect means --shards 1; leave it out, or --shards 4'],
     [['--installation-id', 'a/b'], '--installation-id "a/b" is no name; use letters, digits, - _ .'],

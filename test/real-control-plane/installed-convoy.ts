@@ -60,7 +60,8 @@ async function convoy(...words: readonly string[]): Promise<string> {
   return stdout;
 }
 
-async function printed(...words: readonly string[]): Promise<readonly KubernetesObject[]> {
+/** Returns the objects that `convoy install` prints. */
+export async function printed(...words: readonly string[]): Promise<readonly KubernetesObject[]> {
   return asList(asMap(JSON.parse(await convoy('install', ...words, '-o', 'json')))['items']).map(asMap);
 }
 

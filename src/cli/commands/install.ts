@@ -19,11 +19,18 @@ export const addInstallCommand: AddCommand = (program, context) => {
     .argument('[operator-flags...]', 'after --: further flags of `convoy operator`')
     .option('-n, --namespace <name>', 'namespace of the operator', 'convoy-system')
     .option('--image <image>', 'image of the operator (default: the one of this version)')
-    .option('--replicas <number>', 'processes that share the work', '2')
-    .option('--controllers <names>', 'what it does: release, observer, services', 'release,observer')
+    .option('--replicas <number>', 'processes that share the work (default: 2, or 1 with SQLite)')
+    .option('--controllers <names>', 'what it does: release, observer, services, recovery', 'release,observer')
     .option('--k0rdent-namespace <name>', 'where k0rdent runs, for the controller `services`', 'kcm-system')
     .option('--services-mode <mode>', 'own, or observe: verify services of all adapters, and only tell', 'own')
     .option('--services-plan', 'let the controller `services` also decide which services go where')
+    .option(
+      '--recovery-namespace <name>',
+      'namespace in which the controller `recovery` may roll back; repeatable',
+      (name: string, names: readonly string[] = []) => [...names, name],
+    )
+    .option('--recovery-store <store>', 'sqlite or redis (default: sqlite)')
+    .option('--recovery-probe-via <route>', 'how health checks reach pods: direct or apiserver (default: direct)')
     .option('--no-aggregated-api', 'without /health and /sync')
     .option('--tenant <namespace>', 'print only what a namespace needs for Releases')
     .option('--default-service-account <name>', 'ServiceAccount of Releases that name none (default: deployer)')

@@ -14,7 +14,7 @@ export const addOperatorCommand: AddCommand = (program, context) => {
           '  convoy operator                        with the current context, or the cluster of this pod\n' +
           '  convoy operator --shards 16            one of several replicas that share the work',
       )
-      .option('--controllers <names>', 'what it does: release, observer, services', 'release,observer')
+      .option('--controllers <names>', 'what it does: release, observer, services, recovery', 'release,observer')
       .option('--shards <number>', 'divide Releases into so many shards among the replicas (default: no other replica)')
       .option('--leader-elect', 'only one replica works at a time: the same as --shards 1')
       .option('--installation-id <id>', "keeps apart what two clusters apply to a third (default: kube-system's uid)")

@@ -7,7 +7,8 @@ import type { KubernetesObject } from '../../core/object/kubernetes-object.ts';
 import { defaultRules } from '../../core/services/default-rules.ts';
 import type { CommandContext } from '../command-context.ts';
 import { accessObjects } from '../install/access.ts';
-import type { InstallOptions } from '../install/options.ts';
+import { type InstallOptions, isRecoveryOnly } from '../install/options.ts';
+import { type RecoveryFlags, recoveryOptionsOf } from '../install/recovery-flags.ts';
 import { tenantObjects } from '../install/tenant.ts';
 import { operatorArguments, workloadObjects } from '../install/workload.ts';
 import { DEFAULT_SERVICE_ACCOUNT } from '../operator.ts';
@@ -17,16 +18,13 @@ import { addOperatorCommand } from './operator.ts';
 import { controllersOf, defaultServiceAccountOf, nameOf, observesServices, wholeNumber } from './run-operator.ts';
 
 /** The flags of `convoy install` as they are typed. */
-export interface InstallFlags {
-  readonly namespace: string;
+export interface InstallFlags extends RecoveryFlags {
   readonly image?: string;
-  readonly replicas: string;
   readonly controllers: string;
   readonly aggregatedApi: boolean;
   readonly k0rdentNamespace: string;
   readonly servicesMode?: string;
   readonly servicesPlan?: boolean;
-  readonly clusterAdmin?: boolean;
   readonly defaultServiceAccount?: string;
   readonly serviceAccounts?: string;
   readonly tenant?: string;
@@ -47,12 +45,15 @@ function compile(flags: InstallFlags, operatorFlags: readonly string[], version:
     });
   }
   const defaultServiceAccount = defaultServiceAccountOf(flags) ?? DEFAULT_SERVICE_ACCOUNT;
+  const controllers = controllersOf(flags.controllers);
+  const recovery = recoveryOptionsOf(flags, controllers);
   return {
     namespace: nameOf('--namespace', flags.namespace) ?? '',
     image,
-    replicas: wholeNumber('--replicas', flags.replicas, MOST_REPLICAS),
-    controllers: controllersOf(flags.controllers),
-    aggregatedApi,
+    replicas: wholeNumber('--replicas', flags.replicas ?? (recovery?.store === 'sqlite' ? '1' : '2'), MOST_REPLICAS),
+    controllers,
+    recovery,
+    aggregatedApi: aggregatedApi && !isRecoveryOnly({ controllers }),
     k0rdentNamespace: nameOf('--k0rdent-namespace', flags.k0rdentNamespace) ?? '',
     servicesObserved: observesServices(flags),
     servicesPlan: flags.servicesPlan ?? false,
@@ -74,11 +75,14 @@ function serviceAccountsOf(text: string | undefined, defaultServiceAccount: stri
 export function installObjects(options: InstallOptions): Readonly<Record<(typeof PARTS)[number], KubernetesObject[]>> {
   const labels = { 'app.kubernetes.io/name': 'convoy' };
   const namespace = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: options.namespace, labels } };
+  const rbac = [namespace, ...accessObjects(options)];
+  const operator = [...workloadObjects(options)];
+  if (isRecoveryOnly(options)) return { crds: [], rules: [], rbac, operator };
   return {
     crds: OWN_KINDS.map((own) => ({ ...definitionOf(own) })),
     rules: [...ruleSetObjects(catalogue()), ...(options.servicesPlan ? k0rdentRules(options) : [])],
-    rbac: [namespace, ...accessObjects(options)],
-    operator: [...workloadObjects(options)],
+    rbac,
+    operator,
   };
 }
 

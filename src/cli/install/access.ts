@@ -10,8 +10,9 @@ import {
   roleBinding,
   rule,
 } from './access-rule.ts';
-import type { InstallOptions } from './options.ts';
+import { type InstallOptions, isRecoveryOnly } from './options.ts';
 import { READS } from './reads.ts';
+import { recoveryAccess } from './recovery.ts';
 
 /** Label of ClusterRoles that let the operator read more kinds, to assess them. */
 const AGGREGATE_TO_OPERATOR = 'convoy.kumodo.io/aggregate-to-operator';
@@ -92,8 +93,17 @@ const AGGREGATED_API: readonly AccessRule[] = [
 
 /** The operator's rights, and roles for people that extend Kubernetes' own `view` and `edit`. */
 export function accessObjects(options: InstallOptions): readonly KubernetesObject[] {
+  const metadata = { name: 'convoy', namespace: options.namespace };
+  const subject = { kind: 'ServiceAccount', ...metadata };
+  return [
+    { apiVersion: 'v1', kind: 'ServiceAccount', metadata },
+    ...(isRecoveryOnly(options) ? [] : clusterAccess(options, subject)),
+    ...recoveryAccess(options, subject),
+  ];
+}
+
+function clusterAccess(options: InstallOptions, subject: object): readonly KubernetesObject[] {
   const { namespace, controllers, aggregatedApi, servicesObserved, servicesPlan, clusterAdmin } = options;
-  const subject = { kind: 'ServiceAccount', name: 'convoy', namespace };
   const rules = [
     ...COMMON,
     ...SOURCES,
@@ -106,7 +116,6 @@ export function accessObjects(options: InstallOptions): readonly KubernetesObjec
     ...(aggregatedApi ? AGGREGATED_API : []),
   ];
   return [
-    { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: 'convoy', namespace } },
     clusterRole('convoy-operator', rules),
     clusterRoleBinding('convoy-operator', 'convoy-operator', subject),
     ...(controllers.has('observer') || controllers.has('services')

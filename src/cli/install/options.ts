@@ -1,5 +1,12 @@
 import type { ControllerName } from '../operator.ts';
 
+export interface RecoveryInstallOptions {
+  /** Where Deployments may be rolled back. */
+  readonly namespaces: readonly string[];
+  readonly store: 'sqlite' | 'redis';
+  readonly probeVia: 'direct' | 'apiserver';
+}
+
 /** What `convoy install` was asked for. */
 export interface InstallOptions {
   readonly namespace: string;
@@ -13,6 +20,8 @@ export interface InstallOptions {
   readonly servicesObserved: boolean;
   /** Whether the controller `services` also decides which services go where. */
   readonly servicesPlan: boolean;
+  /** Set with the controller `recovery`. */
+  readonly recovery?: RecoveryInstallOptions | undefined;
   /** Gives the operator every right. A Release that names no ServiceAccount is then applied with them. */
   readonly clusterAdmin: boolean;
   /** Of the namespace of a Release that names none. Not used with `clusterAdmin`. */
@@ -21,4 +30,9 @@ export interface InstallOptions {
   readonly serviceAccounts: readonly string[];
   /** Further flags of `convoy operator`. */
   readonly operatorFlags: readonly string[];
+}
+
+/** Reports whether only the recovery engine runs, which needs neither convoy's CRDs nor cluster-wide rights. */
+export function isRecoveryOnly({ controllers }: Pick<InstallOptions, 'controllers'>): boolean {
+  return controllers.size === 1 && controllers.has('recovery');
 }

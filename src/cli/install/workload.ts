@@ -1,11 +1,13 @@
 import { SUBRESOURCES_GROUP, VERSION } from '../../core/api/index.ts';
 import type { KubernetesObject } from '../../core/object/kubernetes-object.ts';
-import type { InstallOptions } from './options.ts';
+import { type InstallOptions, isRecoveryOnly } from './options.ts';
+import { RECOVERY_DATA_PATH, RECOVERY_NAME, RECOVERY_PORT, recoveryEnvironment, recoveryObjects } from './recovery.ts';
 
 const LABELS = { 'app.kubernetes.io/name': 'convoy', 'app.kubernetes.io/component': 'operator' };
 const PORTS = { aggregatedApi: 6443, health: 8080 } as const;
 /** Shards are cheap to have and laborious to change: enough for as many replicas as anybody runs. */
 const SHARDS = 16;
+const NONROOT_ID = 65532;
 
 /** The processes of the operator, and how the API server reaches them. */
 export function workloadObjects(options: InstallOptions): readonly KubernetesObject[] {
@@ -14,6 +16,7 @@ export function workloadObjects(options: InstallOptions): readonly KubernetesObj
     deployment(options),
     ...(replicas > 1 ? [disruptionBudget(namespace)] : []),
     ...(aggregatedApi ? [service(namespace), apiService(namespace)] : []),
+    ...recoveryObjects(options, LABELS),
   ];
 }
 
@@ -31,12 +34,17 @@ export function operatorArguments(options: InstallOptions): readonly string[] {
     defaultServiceAccount,
     operatorFlags,
   } = options;
-  return [
+  const common = [
     'operator',
     `--controllers=${[...controllers].join(',')}`,
     `--namespace=${namespace}`,
     `--health-bind-address=:${PORTS.health}`,
     '--cache-dir=/cache',
+  ];
+  // Replicas of the recovery engine coordinate through its store, without Leases.
+  if (isRecoveryOnly(options)) return [...common, '--no-aggregated-api', ...operatorFlags];
+  return [
+    ...common,
     ...(controllers.has('services') ? [`--k0rdent-namespace=${k0rdentNamespace}`] : []),
     ...(servicesObserved ? ['--services-mode=observe'] : []),
     ...(servicesPlan ? ['--services-plan'] : []),
@@ -47,16 +55,18 @@ export function operatorArguments(options: InstallOptions): readonly string[] {
   ];
 }
 
-function deployment(options: InstallOptions): KubernetesObject {
-  const { namespace, image, replicas, aggregatedApi } = options;
+function container(options: InstallOptions): object {
+  const { image, aggregatedApi, recovery } = options;
   const probe = (path: string): object => ({ httpGet: { path, port: 'health' } });
-  const container = {
+  return {
     name: 'operator',
     image,
     args: operatorArguments(options),
+    ...(recovery && recoveryEnvironment(recovery)),
     ports: [
       { name: 'health', containerPort: PORTS.health },
       ...(aggregatedApi ? [{ name: 'api', containerPort: PORTS.aggregatedApi }] : []),
+      ...(recovery ? [{ name: 'recovery', containerPort: RECOVERY_PORT }] : []),
     ],
     startupProbe: { ...probe('/livez'), periodSeconds: 2, failureThreshold: 30 },
     livenessProbe: { ...probe('/livez'), periodSeconds: 20 },
@@ -70,25 +80,41 @@ function deployment(options: InstallOptions): KubernetesObject {
     volumeMounts: [
       { name: 'cache', mountPath: '/cache' },
       { name: 'tmp', mountPath: '/tmp' },
+      ...(recovery?.store === 'sqlite' ? [{ name: 'data', mountPath: RECOVERY_DATA_PATH }] : []),
     ],
   };
+}
+
+function deployment(options: InstallOptions): KubernetesObject {
+  const { namespace, replicas, recovery } = options;
+  const hasSqlite = recovery?.store === 'sqlite';
   return {
     apiVersion: 'apps/v1',
     kind: 'Deployment',
     metadata: { name: 'convoy', namespace, labels: LABELS },
     spec: {
       replicas,
+      // A new pod can't open the database while the old one holds its lock.
+      ...(hasSqlite && { strategy: { type: 'Recreate' } }),
       selector: { matchLabels: LABELS },
       template: {
         metadata: { labels: LABELS },
         spec: {
           serviceAccountName: 'convoy',
+          // A Service named redis would set REDIS_PORT to tcp://….
+          ...(recovery && { enableServiceLinks: false }),
           terminationGracePeriodSeconds: 45,
-          securityContext: { runAsNonRoot: true, runAsUser: 65532, seccompProfile: { type: 'RuntimeDefault' } },
-          containers: [container],
+          securityContext: {
+            runAsNonRoot: true,
+            runAsUser: NONROOT_ID,
+            ...(hasSqlite && { fsGroup: NONROOT_ID }),
+            seccompProfile: { type: 'RuntimeDefault' },
+          },
+          containers: [container(options)],
           volumes: [
             { name: 'cache', emptyDir: { sizeLimit: '4Gi' } },
             { name: 'tmp', emptyDir: {} },
+            ...(hasSqlite ? [{ name: 'data', persistentVolumeClaim: { claimName: RECOVERY_NAME } }] : []),
           ],
         },
       },

@@ -1,0 +1,84 @@
+import type { KubernetesObject } from '../../core/object/kubernetes-object.ts';
+import type { InstallOptions } from './options.ts';
+
+const API_VERSION = 'admissionregistration.k8s.io/v1';
+const VERSION_LABELS = keyIn('version', 'app.kubernetes.io/version');
+/** Matches an image without its tag and digest. A colon before the last slash belongs to the registry's port. */
+const REPOSITORY = '^([^@]*/)?[^:@]*';
+
+/** Each map on the way to a field that a rollback writes, and its keys that may change. So fields that Kubernetes adds are protected too. */
+const MAPS = {
+  metadata: keyIn('labels', 'annotations', 'generation', 'resourceVersion', 'managedFields'),
+  'metadata.labels': VERSION_LABELS,
+  'metadata.annotations': "key.startsWith('recovery.convoy.kumodo.io/')",
+  spec: keyIn('template'),
+  'spec.template.metadata': keyIn('labels'),
+  'spec.template.metadata.labels': VERSION_LABELS,
+  'spec.template.spec': keyIn('containers', 'initContainers'),
+};
+
+/** Returns a policy that limits the operator's patches of Deployments to rollbacks. RBAC alone would let it run any code in their pods. */
+export function recoveryPolicy({ namespace, clusterAdmin }: InstallOptions): readonly KubernetesObject[] {
+  const metadata = { name: `convoy-recovery.${namespace}` };
+  const spec = {
+    failurePolicy: 'Fail',
+    matchConstraints: {
+      resourceRules: [{ apiGroups: ['apps'], apiVersions: ['v1'], operations: ['UPDATE'], resources: ['deployments'] }],
+    },
+    matchConditions: [
+      { name: 'operator', expression: `request.userInfo.username == 'system:serviceaccount:${namespace}:convoy'` },
+      // As cluster-admin the same account applies Releases. The policy then catches mistakes, but can't stop an attacker.
+      ...(clusterAdmin
+        ? [{ name: 'rollback', expression: "request.options.?fieldManager.orValue('') == 'convoy-recovery'" }]
+        : []),
+    ],
+    validations: [
+      ...Object.entries(MAPS).map(([path, mayChange]) => mapValidation(path, mayChange)),
+      ...['containers', 'initContainers'].map(containersValidation),
+    ],
+  };
+  return [
+    { apiVersion: API_VERSION, kind: 'ValidatingAdmissionPolicy', metadata, spec },
+    {
+      apiVersion: API_VERSION,
+      kind: 'ValidatingAdmissionPolicyBinding',
+      metadata,
+      spec: { policyName: metadata.name, validationActions: ['Deny'] },
+    },
+  ];
+}
+
+function mapValidation(path: string, mayChange: string): object {
+  return {
+    expression: equalExcept(select('object', path, '{}'), select('oldObject', path, '{}'), mayChange),
+    message: `convoy may change only images, version labels and its own annotations, but something else in ${path} differs`,
+    reason: 'Forbidden',
+  };
+}
+
+function containersValidation(list: string): object {
+  const path = `spec.template.spec.${list}`;
+  const [after, before] = [select('object', path, '[]'), select('oldObject', path, '[]')];
+  const sameNames = `${after}.map(c, c.name) == ${before}.map(c, c.name)`;
+  const sameRepository = `c.image.find('${REPOSITORY}') == old.image.find('${REPOSITORY}')`;
+  const sameContainer = `c.name == old.name && ${sameRepository} && ${equalExcept('c', 'old', keyIn('image'))}`;
+  return {
+    expression: `${sameNames} && ${after}.all(c, ${before}.exists(old, ${sameContainer}))`,
+    message: `convoy may change only the tag and digest of images in ${path}`,
+    reason: 'Forbidden',
+  };
+}
+
+/** Returns CEL for a field that may be absent. `dyn` lets the API server's type checker accept a loop over an object's fields. */
+function select(root: string, path: string, fallback: string): string {
+  return `dyn(${root}).?${path}.orValue(dyn(${fallback}))`;
+}
+
+/** Returns CEL that compares two maps, apart from each `key` that meets the condition. */
+function equalExcept(a: string, b: string, condition: string): string {
+  return `${a}.all(key, ${condition} || ${a}[?key] == ${b}[?key]) && ${b}.all(key, ${condition} || key in ${a})`;
+}
+
+function keyIn(...keys: readonly string[]): string {
+  return `key in [${keys.map((key) => `'${key}'`).join(', ')}]`;
+}
