@@ -10,6 +10,7 @@ demo: dist/convoy.cjs
 	@bin/convoy health -f examples/cluster-dump.yaml --now 2026-03-02T10:00:00Z; test $$? -le 1
 
 test: dist/convoy.cjs
+	@sh scripts/redis-server.sh || true
 	@npm run -s test
 
 # Needs Go >= 1.26: builds the real control plane that `convoy sandbox --real` starts, once (up to 15 minutes).
