@@ -163,6 +163,12 @@ export class Transport {
     );
   }
 
+  /** Sends one GET and returns any response unread. For proxied paths: what a pod answers must not cause retries or open the breaker. */
+  async forward(path: string, signal: AbortSignal): Promise<Dispatcher.ResponseData> {
+    const credential = await this.credential(signal);
+    return this.#translated(() => this.#send({ method: 'GET', path }, credential, signal, 'streams'), signal);
+  }
+
   /** A credential that is good now. Asked for before a deadline begins to run: a person may have to log in for it. */
   credential(signal: AbortSignal | undefined): Promise<Credential> {
     return unlessAborted(this.config.credentials.current(), signal);

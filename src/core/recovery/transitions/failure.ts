@@ -31,7 +31,7 @@ export function acceptFailure(t: Transition): void {
     if (report.deploymentId !== recovery.report.deploymentId) t.stage('failed');
     return;
   }
-  t.stage('failed');
+  t.stage(t.deployment?.status === 'rolled_back' ? 'rolled_back' : 'failed');
   // The replica that accepts the event decides it. The timer fires only if that takes too long.
   t.enter({ name: 'Deciding' }, t.policy.decisionDeadline);
   applyDecision(t, {});

@@ -194,7 +194,8 @@ export class Transition implements Situation {
     const { action, reason, message } = this.decided(outcome);
     if (action === 'skip')
       this.audit(reason === 'known_bad' ? 'event_ignored' : 'rollback_skipped', { reason, message });
-    this.save('failed');
+    // Further jobs of a run may report the failure that was just rolled back.
+    this.save(action === 'skip' && this.deployment?.status === 'rolled_back' ? 'rolled_back' : 'failed');
     if (action === 'alert') this.audit('manual_intervention_required', { reason, message });
     const severity = REASONS[outcome.reason].severity ?? (action === 'alert' ? 'critical' : undefined);
     if (severity !== undefined && !isQuiet) this.notify({ type: 'failed', severity, reason, message });

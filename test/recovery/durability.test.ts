@@ -1,0 +1,146 @@
+import { describe, expect, it } from 'vitest';
+import { openSqliteStore } from '../../src/adapters/stores/sqlite/index.ts';
+import { DAY, MINUTE, SECOND } from '../../src/core/object/time-units.ts';
+import { type RecoveryStore, StoreError } from '../../src/ports/recovery-store.ts';
+import { eventOf, IN_RUN, ORIGIN, RUN, STORES, startAtV2, startWorld, type World } from './world.ts';
+
+/** Returns a store whose calls go through `around`. */
+function intercepted(
+  store: RecoveryStore,
+  around: (method: string, call: () => Promise<unknown>) => Promise<unknown>,
+): RecoveryStore {
+  return new Proxy(store, {
+    get:
+      (target, method: string) =>
+      (...args: unknown[]) =>
+        around(method, () => Reflect.get(target, method).apply(target, args)),
+  });
+}
+
+/** Runs a retry and a rollback. The engine dies just before or after a commit, and another takes over. Returns whether it died. */
+async function recoverWithCrash(world: World, fatalCommit: number, moment: string): Promise<boolean> {
+  let commits = 0;
+  const store = intercepted(world.store, async (method, call) => {
+    if (commits >= fatalCommit) throw new StoreError('dead');
+    if (method !== 'commit' || ++commits < fatalCommit) return call();
+    if (moment === 'after') await call();
+    world.engine = world.replica();
+    throw new StoreError('dead');
+  });
+  world.engine = world.replica({ store });
+  for (const id of ['first', 'second']) {
+    const send = () => world.report('failed', 'v2', IN_RUN, { delivery: { id, digest: id } });
+    await send().catch(send);
+    world.github.complete(RUN, 'failure');
+    await world.pass(2 * MINUTE, 10 * SECOND);
+  }
+  return commits >= fatalCommit;
+}
+
+describe.each(STORES)('on %s', (store) => {
+  it.each(['before', 'after'])(
+    'a crash %s any commit loses and doubles nothing',
+    { timeout: 180_000 },
+    async (moment) => {
+      let commit = 0;
+      for (let hasCrashed = true; hasCrashed; ) {
+        commit += 1;
+        const world = await startAtV2({ maxRetries: 1, stayWindow: 0 }, {}, store);
+        hasCrashed = await recoverWithCrash(world, commit, moment);
+        const trail = await world.trail('v2');
+        const counts = ['failure_detected', 'retry_issued', 'rollback_completed'].map(
+          (one) => trail.filter((action) => action === one).length,
+        );
+        expect({ commit, counts, reruns: world.rerunRequests, patches: world.cluster.writes.length }).toEqual({
+          commit,
+          counts: [2, 1, 1],
+          reruns: 1,
+          patches: 1,
+        });
+        expect(await world.notices()).toMatchObject([{ type: 'rolledBack' }]);
+      }
+      expect(commit).toBeGreaterThan(10);
+    },
+  );
+
+  it('a replica that wakes up after its lease has expired cannot patch, even if the failed version is back', async () => {
+    const world = await startAtV2({}, {}, store);
+    const [frozen, woken] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+    let gate = Promise.resolve();
+    world.cluster.fault = ({ verb }) => {
+      if (verb !== 'patch') return;
+      world.cluster.fault = () => {};
+      gate = woken.promise;
+      frozen.resolve();
+      return gate;
+    };
+    await world.fail('v2');
+    const sleeper = world.drain(world.replica({ store: intercepted(world.store, (_, call) => gate.then(call)) }));
+    await frozen.promise;
+    await world.pass(5 * MINUTE, 5 * SECOND);
+    expect(await world.status('v2')).toBe('rolled_back');
+    await world.deploy('v2');
+    const trail = await world.trail('v2');
+    woken.resolve();
+    await sleeper;
+    expect([await world.tag(), await world.trail('v2')]).toEqual(['v2', trail]);
+  });
+
+  it('nothing is accepted or done while the store is down, and the due retry fires when it is back', async () => {
+    const world = await startWorld({}, store);
+    let isDown = false;
+    world.engine = world.replica({
+      store: intercepted(world.store, (_, call) => (isDown ? Promise.reject(new StoreError('down')) : call())),
+    });
+    await world.fail('v2', IN_RUN);
+    isDown = true;
+    await expect(world.report('success', 'v2')).rejects.toThrow(StoreError);
+    await world.pass(MINUTE);
+    expect([world.rerunRequests, await world.engine.isStoreReachable()]).toEqual([0, false]);
+    isDown = false;
+    await world.pass(MINUTE, 10 * SECOND);
+    expect(world.rerunRequests).toBe(1);
+  });
+
+  it.each([
+    [3, 'retry'],
+    [0, 'rollback'],
+  ])('with %i retries, a clock that jumps a day ahead turns the %s into an alert', async (maxRetries) => {
+    const world = await startAtV2({ maxRetries }, {}, store);
+    await world.fail('v2', IN_RUN);
+    await world.clock.advance(DAY);
+    await world.drain();
+    expect([await world.notices(), world.rerunRequests, world.cluster.writes]).toMatchObject([
+      [{ reason: 'expired' }],
+      0,
+      [],
+    ]);
+  });
+});
+
+describe('a store that is restored from an old copy', () => {
+  it.each([
+    [3, 1, 0],
+    [0, 0, 1],
+  ])('with %i retries repeats no effect', async (maxRetries, reruns, patches) => {
+    const world = await startAtV2({ maxRetries });
+    const copy = world.replica({ store: await openSqliteStore({ path: ':memory:', clock: world.clock }) });
+    await copy.report(eventOf('failed', 'v2', IN_RUN), ORIGIN);
+    await world.fail('v2', IN_RUN);
+    await world.pass(MINUTE);
+    world.engine = copy;
+    await world.pass(MINUTE);
+    expect([world.rerunRequests, world.cluster.writes.length]).toEqual([reruns, patches]);
+    expect(await world.outcome('v2')).toMatchObject({ phase: reruns ? 'RetryIssued' : 'Watching' });
+  });
+
+  it('learns of the last rollback from the Deployment', async () => {
+    const world = await startAtV2();
+    await world.release('v2');
+    await world.deploy('v3');
+    await world.fail('v3');
+    await world.pass(MINUTE);
+    world.engine = world.replica({ store: await openSqliteStore({ path: ':memory:', clock: world.clock }) });
+    expect(await world.fail('v2')).toMatchObject({ reason: 'rollback_of_rollback' });
+  });
+});
