@@ -21,12 +21,12 @@ local lastWrite = tonumber(call('HGET', META, 'time')) or 0
 local now = math.max(input.now or math.floor(microseconds / 1000), input.notBefore, lastWrite)
 
 -- Lua would round large numbers, or print them with an exponent.
-local function integer(number) return string.format('%.0f', number) end
+local function integer(number) return string.format('%d', number) end
 
 local function typed(name, expected)
   local found = call('TYPE', name).ok
   if found ~= 'none' and found ~= expected then
-    error({ err = 'WRONGTYPE ' .. name .. ' is a ' .. found .. ', not a ' .. expected .. '; delete or rename it' })
+    error('WRONGTYPE ' .. name .. ' is a ' .. found .. ', not a ' .. expected .. '; delete or rename it', 0)
   end
   return name
 end
@@ -52,11 +52,11 @@ local function get(key) return call('MGET', key)[1] end
 -- Redis checks its memory limit only at the first write of a script, and only if that command can add data.
 local function beginWrites() call('HSET', META, 'schema', '${SCHEMA_VERSION}', 'time', integer(now)) end
 
-local function holds(lease) return tonumber(call('HGET', queueKeys(lease.queue).fences, lease.id)) == lease.fence end
+local function holds(lease) return tonumber(call('HGET', '${PREFIX}fences:' .. lease.queue, lease.id)) == lease.fence end
 
 local function markLeased(queue, id, duration)
   call('ZREM', queue.waiting, id)
-  call('ZADD', queue.leased, now + duration, id)
+  call('ZADD', queue.leased, integer(now + duration), id)
 end
 
 local function markWaiting(queue, id)
@@ -78,13 +78,14 @@ if lease and not holds(lease) then return 'fenced' end
 for i, exists in ipairs(input.exists) do
   if get(KEYS[i]) ~= (exists and ARGV[i + 1]) then return 'conflict' end
 end
+local leaseQueue = lease and queueKeys(lease.queue)
 for _, timer in ipairs(input.timers) do queueKeys(timer.queue) end
 for _, entry in ipairs(input.logs) do entry.key = logKey(entry.log) end
 for _, entry in ipairs(input.indexes) do entry.key = indexKey(entry.index) end
 if #input.indexes > 0 then typed(INDEXES, 'zset') end
 
 beginWrites()
-if lease then markLeased(queueKeys(lease.queue), lease.id, lease.duration) end
+if lease then markLeased(leaseQueue, lease.id, lease.duration) end
 for _, write in ipairs(input.writes) do
   if not write.value or (write.ttl and write.ttl <= 0) then call('DEL', write.key)
   elseif write.ttl then call('SET', write.key, write.value, 'PX', integer(write.ttl))

@@ -36,10 +36,6 @@ export const LEASES = `
     queue TEXT, id TEXT, fence INTEGER NOT NULL, expires_at INTEGER NOT NULL, PRIMARY KEY (queue, id)
   ) STRICT, WITHOUT ROWID;`;
 
-const CLAIMABLE = `
-  timers WHERE queue = :queue AND due_at <= :now
-  AND NOT EXISTS (SELECT 1 FROM leases WHERE queue = :queue AND id = timers.id AND expires_at > :now)`;
-
 export type Statements = ReturnType<typeof prepareStatements>;
 
 export function prepareStatements(database: DatabaseSync) {
@@ -60,8 +56,16 @@ export function prepareStatements(database: DatabaseSync) {
 
     setTimer: sql('REPLACE INTO timers VALUES (?, ?, ?)'),
     deleteTimer: sql('DELETE FROM timers WHERE queue = ? AND id = ?'),
-    claimable: sql(`SELECT id, due_at FROM ${CLAIMABLE} ORDER BY due_at, id LIMIT :limit`),
-    countClaimable: sql(`SELECT count(*) AS count FROM ${CLAIMABLE}`),
+    claimable: sql(`
+      SELECT id, due_at FROM timers WHERE queue = :queue AND due_at <= :now
+      AND NOT EXISTS (SELECT 1 FROM leases WHERE queue = :queue AND id = timers.id AND expires_at > :now)
+      ORDER BY due_at, id LIMIT :limit`),
+    // CROSS JOIN makes SQLite start from the few leases instead of the many timers.
+    countClaimable: sql(`
+      SELECT count(*) - (
+        SELECT count(*) FROM leases CROSS JOIN timers USING (queue, id)
+        WHERE queue = :queue AND due_at <= :now AND expires_at > :now
+      ) AS count FROM timers WHERE queue = :queue AND due_at <= :now`),
     countTimers: sql('SELECT count(*) AS count FROM timers WHERE queue = ?'),
 
     getLease: sql('SELECT 1 FROM leases WHERE queue = ? AND id = ? AND fence = ?'),
