@@ -55,18 +55,18 @@ async function startReplica(): Promise<Informer> {
 
 const stopReplicas = () => Promise.all(stops.splice(0).map((stop) => stop()));
 
-async function deploy(image: string, health = 'True'): Promise<void> {
+async function deploy(image: string, ready = 'True'): Promise<void> {
   const objects = [deployment('web', image)];
   if (world.get('Release', 'shop') === undefined) world.release('shop', objects);
   else await world.cluster.patch(SHOP, 'merge', { spec: { source: { inline: { objects } } } });
   await world.pass(5000);
-  await world.until(health, () => world.conditions()['Healthy']?.startsWith(health) === true, 900_000);
+  await world.until(ready, () => world.conditions()['Ready']?.startsWith(ready) === true, 900_000);
 }
 
 it('two replicas notify once of a deployment, a failure, a rollback and a fix', async () => {
   await Promise.all([startReplica(), startReplica()]);
   await deploy('web:1');
-  await deploy('web:broken', 'False Degraded');
+  await deploy('web:broken', 'False WaveDegraded');
   const annotations = { [ROLLBACK_TO]: field(world.status()['lastHealthy'], 'renderRef') };
   await world.cluster.patch(SHOP, 'merge', { metadata: { annotations } });
   await world.until('rolled back', () => world.conditions()['Ready']?.includes('RolledBack') === true);
