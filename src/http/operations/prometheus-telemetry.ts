@@ -1,8 +1,9 @@
-import { Counter, collectDefaultMetrics, Gauge, Histogram, Registry } from 'prom-client';
+import { Counter, collectDefaultMetrics, Gauge, Registry } from 'prom-client';
 import type { Release, ReleaseInventory } from '../../core/api/index.ts';
 import { type HealthState, STATES_WORST_FIRST } from '../../core/health/index.ts';
 import { countsForHealth } from '../../core/release/inventory/index.ts';
 import type { Counters, Histograms, QueueNumbers, ServiceInfo, Telemetry } from '../../ports/telemetry.ts';
+import { type Definitions, PrometheusMetrics } from './prometheus-metrics.ts';
 
 /** What the gauges of Releases are read from when somebody asks. */
 export interface ReleaseSource {
@@ -10,7 +11,7 @@ export interface ReleaseSource {
   inventories(): Iterable<ReleaseInventory>;
 }
 
-const COUNTERS: Readonly<Record<keyof Counters, { readonly help: string; readonly labels: readonly string[] }>> = {
+const COUNTERS: Definitions<Counters> = {
   convoy_rule_errors_total: {
     help: 'Health rules that could not be evaluated.',
     labels: ['ruleset', 'rule', 'reason'],
@@ -19,9 +20,7 @@ const COUNTERS: Readonly<Record<keyof Counters, { readonly help: string; readonl
   convoy_watch_restarts_total: { help: 'Watches that had to begin again with a list.', labels: [] },
 };
 
-/** Seconds, from a millisecond to a minute. */
-const BUCKETS = [0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30, 60];
-const HISTOGRAMS: Readonly<Record<keyof Histograms, { readonly help: string; readonly labels: readonly string[] }>> = {
+const HISTOGRAMS: Definitions<Histograms> = {
   convoy_reconcile_seconds: { help: 'Reconciles, by how they ended.', labels: ['controller', 'result'] },
   convoy_assess_seconds: { help: 'Passes of the health loop over one Release, reads apart.', labels: [] },
   convoy_verdict_latency_seconds: {
@@ -34,30 +33,13 @@ const QUEUE_GAUGES = { depth: 'wait', running: 'are worked on', delayed: 'wait f
 const QUEUE_COUNTERS = { adds: 'became due', retries: 'were tried again' } as const;
 
 /** Telemetry that Prometheus reads. */
-export class PrometheusTelemetry implements Telemetry {
-  readonly #registry = new Registry();
-  readonly #counters = new Map<string, Counter>();
-  readonly #histograms = new Map<string, Histogram>();
+export class PrometheusTelemetry extends PrometheusMetrics implements Telemetry {
   readonly #queues: Queues = new Map();
 
   constructor() {
-    const registers = [this.#registry];
-    for (const [name, { help, labels }] of Object.entries(COUNTERS)) {
-      this.#counters.set(name, new Counter({ name, help, labelNames: labels, registers }));
-    }
-    for (const [name, { help, labels }] of Object.entries(HISTOGRAMS)) {
-      this.#histograms.set(name, new Histogram({ name, help, labelNames: labels, buckets: BUCKETS, registers }));
-    }
-    addQueues(registers, this.#queues);
-    collectDefaultMetrics({ register: this.#registry });
-  }
-
-  count(name: string, labels: Readonly<Record<string, string>>, by = 1): void {
-    this.#counters.get(name)?.inc({ ...labels }, by);
-  }
-
-  observe(name: string, labels: Readonly<Record<string, string>>, seconds: number): void {
-    this.#histograms.get(name)?.observe({ ...labels }, seconds);
+    super(new Registry(), COUNTERS, HISTOGRAMS);
+    addQueues([this.registry], this.#queues);
+    collectDefaultMetrics({ register: this.registry });
   }
 
   addQueue(controller: string, numbers: () => QueueNumbers): () => void {
@@ -69,21 +51,21 @@ export class PrometheusTelemetry implements Telemetry {
 
   /** Shows Releases by their conditions, and their objects by state. */
   addReleases(source: ReleaseSource): void {
-    addReleaseGauges([this.#registry], source);
+    addReleaseGauges([this.registry], source);
   }
 
   /** Shows the services of ServiceSets. */
   addServices(services: () => Iterable<ServiceInfo>): void {
-    addServiceGauge([this.#registry], services);
+    addServiceGauge([this.registry], services);
   }
 
   get contentType(): string {
-    return this.#registry.contentType;
+    return this.registry.contentType;
   }
 
   /** All that is known, as text. */
   text(): Promise<string> {
-    return this.#registry.metrics();
+    return this.registry.metrics();
   }
 }
 

@@ -36,3 +36,12 @@ export interface Sender {
   /** Default: all. */
   readonly workflows?: readonly string[];
 }
+
+/** Who made a request, and what its credentials prove. */
+export interface Identity {
+  readonly sender: Sender;
+  /** The job's own run, from its OIDC token. */
+  readonly run?: { readonly repository: string; readonly id: string; readonly attempt: number };
+  /** A delivery id that the signature covers, so that a replay can't change it. */
+  readonly deliveryId?: string;
+}

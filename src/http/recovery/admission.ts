@@ -1,0 +1,98 @@
+import type { IncomingHttpHeaders } from 'node:http';
+import type { FastifyRequest } from 'fastify';
+import { RequestError } from '../../core/errors/request-errors.ts';
+import { asString } from '../../core/object/fields.ts';
+import { isLoopback } from '../../core/source/index.ts';
+import { Authenticator, GITHUB_SIGNATURE, STANDARD_SIGNATURE } from './authenticator.ts';
+import { MAX_BODY_BYTES, parseBody, readBody } from './body.ts';
+import { Caller } from './caller.ts';
+import { InFlightLimit, RateLimit } from './limits.ts';
+import type { Listener, RecoveryApiOptions } from './options.ts';
+import { ANONYMOUS, type Identity, SCOPES, type Scope } from './sender.ts';
+
+declare module 'fastify' {
+  interface FastifyContextConfig {
+    /** The caller needs one of these scopes. A route without any refuses everybody, unless it is public. */
+    scopes?: readonly Scope[];
+    isPublic?: boolean;
+    /** A header that may hold the bearer token. */
+    tokenHeader?: string;
+    maxBodyBytes?: number;
+  }
+  interface FastifyRequest {
+    /** Not set on public routes. */
+    caller: Caller;
+    /** Set for POST requests. */
+    rawBody: Buffer;
+  }
+}
+
+const ANYBODY: Identity = { sender: { name: ANONYMOUS, scopes: SCOPES } };
+/** Bodies above the usual limit that are read at once, for each sender and for all unverified requests together. */
+const MAX_LARGE_BODIES = 4;
+const UNVERIFIED = '';
+
+export function isWebhook(route: string | undefined): boolean {
+  return route?.startsWith('/webhook/') === true;
+}
+
+/** Authenticates and limits the requests of one port. A sender is charged only for requests that are proven to be its own. */
+export class Admission {
+  readonly #options: RecoveryApiOptions;
+  readonly #anonymous: Listener['anonymous'];
+  readonly #authenticator: Authenticator;
+  readonly #rate: RateLimit;
+  readonly #largeBodies = new InFlightLimit(MAX_LARGE_BODIES, 'overloaded');
+
+  constructor(options: RecoveryApiOptions, { anonymous }: Listener) {
+    this.#options = options;
+    this.#anonymous = anonymous;
+    this.#authenticator = new Authenticator(options);
+    this.#rate = new RateLimit(options.clock, options.settings.http.rateLimit);
+  }
+
+  /** Sets the caller and the body of a request. Throws RequestError or ValidationError. */
+  async admit(request: FastifyRequest): Promise<void> {
+    const { headers } = request;
+    const { isPublic, scopes = [], tokenHeader, maxBodyBytes } = request.routeOptions.config;
+    if (this.#anonymous !== 'nobody') this.#refuseBrowsers(headers);
+    if (isPublic) return;
+    const identity =
+      (await this.#authenticator.byToken(tokenOf(headers, tokenHeader))) ??
+      (this.#anonymous === 'nobody' ? await this.#bySignature(request) : ANYBODY);
+    if (identity === undefined) throw new RequestError('unauthenticated');
+    request.caller = new Caller(identity, this.#options);
+    this.#rate.take(identity.sender.name);
+    request.caller.requireScope(...scopes);
+    if (request.method !== 'POST') return;
+    request.rawBody ??= await this.#read(request, identity.sender.name, maxBodyBytes);
+    request.body = parseBody(request.rawBody, headers);
+  }
+
+  /** Signatures don't cover the path. They count only for webhooks, so that nobody can replay one as a command. */
+  async #bySignature(request: FastifyRequest): Promise<Identity | undefined> {
+    const { headers, routeOptions } = request;
+    if (!isWebhook(routeOptions.url) || !(GITHUB_SIGNATURE in headers || STANDARD_SIGNATURE in headers))
+      return undefined;
+    // The Standard Webhooks library hashes in JavaScript: too slow for megabytes from strangers.
+    const limit = GITHUB_SIGNATURE in headers ? routeOptions.config.maxBodyBytes : MAX_BODY_BYTES;
+    request.rawBody = await this.#read(request, UNVERIFIED, limit);
+    return this.#authenticator.bySignature(headers, request.rawBody);
+  }
+
+  #read({ raw, headers }: FastifyRequest, sender: string, limit = MAX_BODY_BYTES): Promise<Buffer> {
+    const mayBeLarge = Math.min(limit, Number(headers['content-length'] ?? limit)) > MAX_BODY_BYTES;
+    return mayBeLarge ? this.#largeBodies.run(sender, () => readBody(raw, limit)) : readBody(raw, limit);
+  }
+
+  /** Any web page can send requests to localhost, and read the responses if it points its own DNS name there. */
+  #refuseBrowsers({ origin, host = '', 'sec-fetch-site': site = 'none' }: IncomingHttpHeaders): void {
+    const url = URL.parse(`http://${host}`);
+    const isRebound = this.#anonymous === 'loopback' && (url === null || !isLoopback(url));
+    if (origin !== undefined || site !== 'none' || isRebound) throw new RequestError('browser_forbidden');
+  }
+}
+
+function tokenOf(headers: IncomingHttpHeaders, tokenHeader = ''): string {
+  return /^Bearer +(\S+)$/i.exec(headers.authorization ?? '')?.[1] ?? asString(headers[tokenHeader]);
+}
