@@ -112,12 +112,15 @@ export async function runCli(
   const exit = (code: number): void => {
     exitCode = code;
   };
-  const program = buildProgram({ io, prepareJudge, runSandbox, connectCluster, runOperator, exit }, written, talked);
+  const context = { io, prepareJudge, runSandbox, connectCluster, runOperator, exit };
+  const program = buildProgram(context, written, talked);
   const [first, ...rest] = io.args;
   if (first === '__complete' || first === '__completeNoDesc') {
     const { complete } = await import('./completion/complete.ts');
     const names: ObjectNames = async (kind, flags) =>
-      (await import('./completion/object-names.ts')).objectNames(kind, flags, connectCluster);
+      kind === 'app'
+        ? (await import('./commands/recovery/run-list.ts')).appNames(flags, context)
+        : (await import('./completion/object-names.ts')).objectNames(kind, flags, connectCluster);
     await io.out(await complete(program, rest, first === '__complete', names));
     return EXIT.healthy;
   }

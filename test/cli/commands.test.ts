@@ -61,7 +61,7 @@ describe('a command that does not exist', () => {
   });
 });
 
-const COMMANDS = 'health rules release service install operator doctor sandbox completion version'.split(' ');
+const COMMANDS = 'health rules release service recovery install operator doctor sandbox completion version'.split(' ');
 
 describe('the __complete protocol', () => {
   const complete = async (...words: string[]): Promise<string[]> => {
@@ -164,6 +164,8 @@ describe('the __complete protocol', () => {
     ['rules', 'test'],
     ['rules', 'eval'],
     ['rules', 'explain'],
+    ['recovery', 'list'],
+    ['recovery', 'hold'],
     ['service', 'list'],
     ['service', 'verify'],
   ])('%s %s: each output that is offered stands in its help', async (...command) => {

@@ -4,6 +4,7 @@ import { addDoctorCommand } from './doctor.ts';
 import { addHealthCommand } from './health.ts';
 import { addInstallCommand } from './install.ts';
 import { addOperatorCommand } from './operator.ts';
+import { addRecoveryCommand } from './recovery/index.ts';
 import { addReleaseCommand } from './release/index.ts';
 import { addRulesCommand } from './rules/index.ts';
 import { addSandboxCommand } from './sandbox.ts';
@@ -16,6 +17,7 @@ export const COMMANDS: readonly AddCommand[] = [
   addRulesCommand,
   addReleaseCommand,
   addServiceCommand,
+  addRecoveryCommand,
   addInstallCommand,
   addOperatorCommand,
   addDoctorCommand,

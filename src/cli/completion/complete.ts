@@ -27,6 +27,7 @@ const MANIFESTS: Candidates = {
 };
 
 const YAML_OR_JSON = words('json', 'yaml');
+const TEXT_OR_VALUE = words('text', 'json', 'yaml', 'jsonpath=');
 
 function words(...values: readonly string[]): Candidates {
   return { values: values.map((value) => ({ value })), directive: DIRECTIVE.noFiles };
@@ -45,7 +46,14 @@ const OUTPUTS: Readonly<Record<string, Candidates>> = {
   'rules eval': words('text', 'json'),
   'rules explain': words('text', 'json'),
   'service list': words('table', 'wide', 'json', 'yaml', 'name', 'jsonpath='),
-  'service verify': words('text', 'json', 'yaml', 'jsonpath='),
+  'service verify': TEXT_OR_VALUE,
+  'recovery list': words('table', 'json', 'yaml', 'jsonpath='),
+  'recovery show': TEXT_OR_VALUE,
+  'recovery retry': TEXT_OR_VALUE,
+  'recovery rollback': TEXT_OR_VALUE,
+  'recovery hold': TEXT_OR_VALUE,
+  'recovery release': TEXT_OR_VALUE,
+  'recovery reset': TEXT_OR_VALUE,
   'release list': words('table', 'wide', 'json', 'yaml', 'name', 'jsonpath='),
   'release diff': words('diff', 'json', 'yaml', 'jsonpath='),
   'release get': words('table', 'json', 'yaml', 'jsonpath='),
@@ -54,7 +62,7 @@ const OUTPUTS: Readonly<Record<string, Candidates>> = {
 };
 
 /** Kinds whose objects a command names. */
-export type NamedKind = 'Release' | 'ServiceSet';
+export type NamedKind = 'Release' | 'ServiceSet' | 'app';
 
 /** Returns the names of a kind in the cluster that the flags typed so far mean; none if it doesn't answer soon. */
 export type ObjectNames = (kind: NamedKind, flags: ReadonlyMap<string, string>) => Promise<readonly string[]>;
@@ -71,6 +79,7 @@ async function kinds(typed: string): Promise<Candidates> {
 const NAMED: readonly (readonly [RegExp, NamedKind])[] = [
   [/^release (?:get|health|history|diff|sync|rollback|suspend|resume)$/, 'Release'],
   [/^service (?:verify|explain)$/, 'ServiceSet'],
+  [/^recovery (?!list$)/, 'app'],
 ];
 
 /** What the arguments of a command may be. */
@@ -138,6 +147,7 @@ function nameOf(command: Command): string {
 
 function flagValues(command: Command, { long }: Option): Candidates {
   if (long === '--output') return OUTPUTS[nameOf(command)] ?? NOTHING;
+  if (long === '--token-file') return { values: [], directive: DIRECTIVE.default };
   return MANIFEST_FLAGS.includes(long ?? '') ? MANIFESTS : NOTHING;
 }
 

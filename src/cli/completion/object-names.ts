@@ -2,7 +2,6 @@ import { SERVICE_SETS } from '../../controllers/services/kinds.ts';
 import { RELEASES } from '../../core/api/index.ts';
 import { asString, field } from '../../core/object/fields.ts';
 import type { ConnectCluster } from '../live/connection.ts';
-import type { NamedKind } from './complete.ts';
 
 /** ms that a person who pressed Tab waits. */
 const PATIENCE = 2_000;
@@ -11,7 +10,7 @@ const TYPES = { Release: RELEASES, ServiceSet: SERVICE_SETS } as const;
 
 /** Returns the names of a kind in the namespace that the flags mean; none if the cluster can't be asked, because a Tab has no place for errors. */
 export async function objectNames(
-  kind: NamedKind,
+  kind: keyof typeof TYPES,
   flags: ReadonlyMap<string, string>,
   connectCluster: ConnectCluster,
 ): Promise<readonly string[]> {

@@ -13,7 +13,15 @@ describe('the error table', () => {
   });
 
   it('gives every error of input and of usage the exit code 2', () => {
-    const others = ['Internal', 'ClusterUnreachable', 'ClusterRefused', 'WaitTimeout'];
+    const others = [
+      'Internal',
+      'ClusterUnreachable',
+      'ClusterRefused',
+      'WaitTimeout',
+      'RecoveryUnreachable',
+      'RecoveryDenied',
+      'RollbackTimeout',
+    ];
     const codes = rows.filter(([code]) => !others.includes(code)).map(([, kind]) => kind.exitCode);
     expect(new Set(codes)).toEqual(new Set([2]));
   });
