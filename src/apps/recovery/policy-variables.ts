@@ -38,6 +38,7 @@ export const POLICY: Variables<Policy> = {
   onRetryRefused: either('onRetryRefused', oneOf('alert', 'decide'), '`decide`: a refused retry counts as the last.'),
   runPollInterval: prefixed('runPollInterval', INTERVAL, 'Time between two reads of an unfinished run.'),
   rerunSpacing: prefixed('rerunSpacing', seconds(), 'Least time between two re-run requests.'),
+  runChecksPerHour: prefixed('runChecksPerHour', integer(1), 'Reads of CI runs that one sender may cause in an hour.'),
   rerunWaitMax: either('rerunWaitMax', INTERVAL, 'How long a retry waits for its run to complete.'),
   rerunReportMax: either('rerunReportMax', INTERVAL, 'How long a re-run may take to report.'),
   eventIdentity: either('eventIdentity', oneOf('attempt', 'every'), '`every`: only delivery ids detect duplicates.'),

@@ -89,6 +89,7 @@ describe('invalid settings', () => {
   it.each([
     [{ AUTH_TOKEN: '' }, 'AUTH_TOKEN is empty'],
     [{ AUTH_FILE: ' ' }, 'AUTH_FILE is empty'],
+    [{ AUTH_ADMIN_TOKEN: '', ALLOW_UNAUTHENTICATED: 'true' }, 'AUTH_ADMIN_TOKEN is empty'],
     [{ AUTH_TOKEN_FILE: 'planted' }, 'readable file (ENOENT)'],
     [{ AUTH_TOKEN: 'planted', AUTH_ADMIN_TOKEN: 'planted' }, 'share a secret'],
     [{ AUTH_TOKEN: 'planted', ALLOW_UNAUTHENTICATED: 'true' }, 'bypass'],

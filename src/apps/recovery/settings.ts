@@ -95,7 +95,7 @@ function* httpProblems({ main, admin, senders }: HttpSettings, environment: Envi
   if (main.anonymous === 'anybody' && senders.some(({ scopes }) => !scopes.includes('admin'))) {
     yield 'ALLOW_UNAUTHENTICATED lets senders bypass their credentials; unset it, or keep only those of admins';
   }
-  if (main.anonymous !== 'loopback') return;
+  if (admin.anonymous === 'nobody') return;
   // `AUTH_TOKEN=$MISSPELT` was meant to close the API.
   for (const name of Object.values(AUTH).flatMap(namesOf)) {
     if (environment[name] !== undefined) yield `${name} is empty; set it, or unset it to run without credentials`;

@@ -99,8 +99,8 @@ export const STORE = {
   password: optional('REDIS_PASSWORD', PASSWORD, 'Password of Redis. Overrides the one in the URL.'),
   durability: variable(
     'REDIS_DURABILITY',
-    oneOf('none', 'aof'),
-    'none',
+    oneOf('default', 'aof'),
+    'default',
     '`aof`: wait until each write is on disk (Redis 7.2+).',
   ),
 };

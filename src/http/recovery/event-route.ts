@@ -62,13 +62,13 @@ function withRun(metadata: Static<typeof Metadata>, ownRun: Identity['run']): Js
   };
 }
 
-/** The id is hashed with the sender's name: it is short, and no sender can claim another's ids in advance. */
+/** Hashes the id, because it becomes part of a key and a header can have 16 KiB. */
 function deliveryOf({ caller, headers, rawBody }: FastifyRequest): Origin['delivery'] {
   const id =
     caller.deliveryId ?? asString(headers['webhook-id'] || headers['x-github-delivery'] || headers['idempotency-key']);
   if (id === '') return undefined;
   return {
-    id: hash('sha256', `${caller.sender.name}:${id}`, 'base64url'),
+    id: hash('sha256', id, 'base64url'),
     digest: hash('sha256', rawBody, 'base64url'),
   };
 }

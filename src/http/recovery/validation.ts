@@ -32,7 +32,7 @@ export const compileValidator: FastifySchemaCompiler<TSchema> = ({ schema, httpP
     // A union reports each of its alternatives; the first is the usual one.
     const errors = validator
       .Errors(value)
-      .filter((error, index, all) => error.instancePath !== all[index - 1]?.instancePath);
+      .filter(({ keyword, schemaPath }) => keyword !== 'anyOf' && !/anyOf\/[1-9]/.test(schemaPath));
     return {
       error: new ValidationError(...errors.flatMap((error) => issuesOf(error, LOCATIONS[httpPart] ?? httpPart))),
     };

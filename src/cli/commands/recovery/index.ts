@@ -60,7 +60,7 @@ function addActions(recovery: Command, context: CommandContext): void {
   subcommand(recovery, 'rollback', 'roll back an app and wait until it is healthy')
     .argument(...APP)
     .option('--to <version>', 'version to restore (default: the last good one)')
-    .option('--force', 'roll back despite another owner, a known-bad target or a changed pod template')
+    .option('--force', 'roll back despite another owner, the mode annotation or a changed pod template')
     .option('--timeout <duration>', 'longest wait; the rollback continues after it', '20m')
     .option(...REASON)
     .action(async (app: string, flags: RecoveryFlags) => (await load()).runManual('rollback', app, flags, context));
