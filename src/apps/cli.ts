@@ -1,17 +1,8 @@
-import { readFileSync } from 'node:fs';
 import { runCli } from '../cli/run-cli.ts';
 import { ConvoyError } from '../core/errors/index.ts';
 import { nodeFiles } from './node-files.ts';
 import { RENDER_PROCESS, RULE_PROCESS } from './own-command.ts';
-
-/** Put in by the build; in a checkout the version stands in package.json. */
-declare const CONVOY_VERSION: string | undefined;
-
-function version(): string {
-  if (typeof CONVOY_VERSION === 'string') return CONVOY_VERSION;
-  const manifest: { version: string } = JSON.parse(readFileSync(`${import.meta.dirname}/../../package.json`, 'utf8'));
-  return manifest.version;
-}
+import { version } from './version.ts';
 
 /** Resolves also when the reader is gone (`convoy … | head -1`): that is no error of the writer. */
 function write(stream: NodeJS.WriteStream, text: string): Promise<void> {

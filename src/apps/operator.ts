@@ -1,4 +1,5 @@
-import type { BlockList } from 'node:net';
+import { readFileSync } from 'node:fs';
+import { type BlockList, isIP, isIPv6 } from 'node:net';
 import { homedir, hostname, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import pino from 'pino';
@@ -10,6 +11,7 @@ import {
   loadClusterConfig,
   machineSurroundings,
   type Surroundings,
+  Transport,
 } from '../adapters/kube/index.ts';
 import { localAddresses } from '../adapters/network/local-addresses.ts';
 import { openSources } from '../adapters/renderers/index.ts';
@@ -28,6 +30,8 @@ import type { OperatorWorld } from './operator/operator-module.ts';
 import { operate } from './operator/run-operator.ts';
 import { ownCommand, RENDER_PROCESS, RULE_PROCESS } from './own-command.ts';
 import { parseManifests } from './parse-manifests.ts';
+import type { RecoveryConfig } from './recovery/recovery-config.ts';
+import { type RecoverySettings, readRecoverySettings } from './recovery/settings.ts';
 
 /** Processes at once that read values and indexes of charts; namespaces take turns. docs/spec/operator.md has the budget of memory. */
 const READINGS = { count: 1 } as const;
@@ -61,8 +65,33 @@ type TargetChoice = Pick<OperatorOptions, 'defaultServiceAccount' | 'insecureKub
 
 /** The addresses that tenants may not make the operator connect to; undefined: none. */
 function blockListOf({ allowLocalAddresses }: TargetChoice): BlockList | undefined {
-  const isInPod = process.env['KUBERNETES_SERVICE_HOST'] !== undefined;
-  return isInPod && !allowLocalAddresses ? localAddresses() : undefined;
+  return isInPod() && !allowLocalAddresses ? localAddresses() : undefined;
+}
+
+function isInPod(): boolean {
+  return process.env['KUBERNETES_SERVICE_HOST'] !== undefined;
+}
+
+function httpProxy() {
+  const { HTTP_PROXY, HTTPS_PROXY, NO_PROXY } = process.env;
+  return {
+    ...(HTTP_PROXY === undefined ? {} : { http: HTTP_PROXY }),
+    ...(HTTPS_PROXY === undefined ? {} : { https: HTTPS_PROXY }),
+    ...(NO_PROXY === undefined ? {} : { no: NO_PROXY }),
+  };
+}
+
+function recoveryConfig(settings: RecoverySettings, options: OperatorOptions, apiServer: Transport): RecoveryConfig {
+  const denied = blockListOf(options);
+  const apiServerAddress = process.env['KUBERNETES_SERVICE_HOST'] ?? '';
+  if (isIP(apiServerAddress)) denied?.addAddress(apiServerAddress, isIPv6(apiServerAddress) ? 'ipv6' : 'ipv4');
+  return {
+    settings,
+    denied,
+    ownNamespace: isInPod() ? apiServer.config.namespace : undefined,
+    apiServerProxy: (path, signal) => apiServer.forward(path, signal),
+    httpProxy: httpProxy(),
+  };
 }
 
 function connect(config: ClusterConfig, log: Logger): Cluster {
@@ -83,7 +112,7 @@ export async function operatorWorld(
 ): Promise<OperatorWorld> {
   const parseYaml = await loadYamlParser();
   const identity = `${hostname()}-${process.pid}`.toLowerCase().replace(/[^a-z0-9-]/g, '-');
-  const { PATH = '', HTTP_PROXY, HTTPS_PROXY, NO_PROXY } = process.env;
+  const { PATH = '' } = process.env;
   const readings = new Semaphore(READINGS);
   const sources = await openSources({
     folder: options.cacheFolder ?? join(tmpdir(), 'convoy-cache'),
@@ -94,11 +123,7 @@ export async function operatorWorld(
     inTurn: (work, turn) => readings.run(work, turn),
     searchPath: PATH,
     blockList: blockListOf(options),
-    proxy: {
-      ...(HTTP_PROXY === undefined ? {} : { http: HTTP_PROXY }),
-      ...(HTTPS_PROXY === undefined ? {} : { https: HTTPS_PROXY }),
-      ...(NO_PROXY === undefined ? {} : { no: NO_PROXY }),
-    },
+    proxy: httpProxy(),
   });
   return {
     clock: nodeClock,
@@ -126,7 +151,7 @@ function ended(): AbortSignal {
 function told(error: unknown, { operations, aggregatedApi }: OperatorOptions): unknown {
   const code = error instanceof Error && 'code' in error ? String(error.code) : '';
   if (code !== 'EADDRINUSE' && code !== 'EACCES') return asConvoyError(error);
-  const port = error instanceof Error && 'port' in error ? Number(error.port) : operations.port;
+  const port = error instanceof Error && 'port' in error ? Number(error.port) : (operations?.port ?? 0);
   const flag = port === aggregatedApi?.port ? '--aggregated-api-bind-address' : '--health-bind-address';
   return new ConvoyError('AddressTaken', { port, reason: code, flag });
 }
@@ -134,16 +159,24 @@ function told(error: unknown, { operations, aggregatedApi }: OperatorOptions): u
 /** The operator of `convoy operator`, until SIGINT or SIGTERM. */
 export const runOperator: RunOperator = async (options) => {
   const signal = ended();
+  const settings = options.controllers.has('recovery')
+    ? readRecoverySettings(process.env, (path) => readFileSync(path, 'utf8'))
+    : undefined;
   // A line is written before the next thing is done: the last ones before a crash are the ones that count.
-  const log = pino({ level: options.logLevel, base: null }, pino.destination({ fd: 2, sync: true }));
+  const log = pino(
+    { level: settings?.logging.level ?? options.logLevel, base: null },
+    pino.destination({ fd: 2, sync: true }),
+  );
   try {
     const config = await loadClusterConfig(options.cluster, surroundings());
     const [cluster, leases] = [connect(config, log), connect(config, log)];
+    const probes = new Transport({ config, clock: nodeClock });
     try {
+      const recovery = settings && recoveryConfig(settings, options, probes);
       const world = await operatorWorld(cluster, config.namespace, options, log);
-      await operate(options, { ...world, leases }, signal);
+      await operate(options, { ...world, leases, recovery }, signal);
     } finally {
-      await Promise.all([cluster.close(), leases.close()]);
+      await Promise.all([cluster.close(), leases.close(), probes.close()]);
     }
   } catch (error) {
     throw told(error, options);

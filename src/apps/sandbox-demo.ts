@@ -16,7 +16,7 @@ export async function playDemo(
   tell: (line: string) => void,
   signal: AbortSignal,
 ): Promise<void> {
-  const demo = DEMOS[name];
+  const demo = await DEMOS[name]?.(nodeClock);
   if (demo === undefined) throw new Error(`there is no demo ${name}`);
   const folder = mkdtempSync(join(tmpdir(), 'convoy-demo-'));
   const surroundings = machineSurroundings({ environment: {}, home: '', clock: nodeClock, interactive: false });
@@ -37,7 +37,7 @@ export async function playDemo(
   };
   try {
     const world = await operatorWorld(cluster, config.namespace, choice, log);
-    const afterwards = nextSteps(demo, kubeconfig);
+    const afterwards = () => nextSteps(demo, kubeconfig);
     const { cacheFolder } = choice;
     const text = readFileSync(kubeconfig, 'utf8');
     await runDemo({ demo, world, clock: nodeClock, cacheFolder, kubeconfig: text, tell, afterwards }, signal);

@@ -4,6 +4,11 @@ import type { ClusterChoice } from './live/connection.ts';
 export const CONTROLLERS = ['release', 'observer', 'services', 'recovery'] as const;
 export type ControllerName = (typeof CONTROLLERS)[number];
 
+/** Returns whether the recovery engine runs alone. Then it needs no custom resources and no cluster-wide rights. */
+export function isRecoveryOnly({ controllers }: Pick<OperatorOptions, 'controllers'>): boolean {
+  return controllers.size === 1 && controllers.has('recovery');
+}
+
 /** The ServiceAccount of its namespace that a Release is applied as when it names none. */
 export const DEFAULT_SERVICE_ACCOUNT = 'deployer';
 
@@ -48,8 +53,8 @@ export interface OperatorOptions {
   readonly allowLocalAddresses: boolean;
   /** Undefined: not served. */
   readonly aggregatedApi: (BindAddress & { readonly service: string }) | undefined;
-  /** Of /livez, /readyz and /metrics. */
-  readonly operations: BindAddress;
+  /** Of /livez, /readyz and /metrics. Undefined: only the recovery API serves them. */
+  readonly operations: BindAddress | undefined;
   /** Where fetched sources are kept; undefined: below the temporary folder of the machine. */
   readonly cacheFolder: string | undefined;
   /** Releases that the controller works on at once, a quarter of them at most of one namespace. */

@@ -27,4 +27,5 @@ export type RunSandbox = (
 export const DEMO_NAMES: Readonly<Record<string, string>> = {
   release: 'a Release from its first day to its last: waves, hooks, a bad image, rollback, drift, prune',
   k0rdent: 'services of a cluster: a dependency, an upgrade step by step, a version that breaks, and its repair',
+  recovery: 'a pipeline deploys a bad version: webhook, retries, rollback and audit trail',
 };

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { DEMOS } from '../../src/apps/demo/demos.ts';
+import { releaseDemo as demo } from '../../src/apps/demo/release-demo.ts';
 import { expectReleaseStory } from './release-story.ts';
 import { RunningReleases } from './release-world.ts';
 
@@ -12,8 +12,6 @@ afterEach(() => world.stop());
 
 describe('the demo of a Release', () => {
   it('tells waves, hooks, a bad image, the way back, drift, prune and deletion, in this order', async () => {
-    const demo = DEMOS['release'];
-    if (demo === undefined) throw new Error('there is no such demo');
     const stop = new AbortController();
     const lines: string[] = [];
     const { cluster, clock } = world;

@@ -5,6 +5,10 @@ export interface Demo {
   readonly namespace: string;
   /** What the operator does: `--controllers`. */
   readonly controllers: string;
+  /** Settings of the recovery engine. */
+  readonly environment?: Readonly<Record<string, string>>;
+  /** Called when a server of the operator listens. */
+  onListening?(what: string, port: number): void;
   /** Begins to tell of every change until the signal aborts, and to play. */
   begin(
     options: StageOptions,

@@ -9,6 +9,7 @@ import { asError } from '../../runtime/as-error.ts';
 import { aborted } from '../../runtime/pause.ts';
 import type { OperatorWorld } from '../operator/operator-module.ts';
 import { operate } from '../operator/run-operator.ts';
+import { readRecoverySettings } from '../recovery/settings.ts';
 import { applyObjects } from './apply-objects.ts';
 import type { Demo } from './demo.ts';
 
@@ -26,7 +27,7 @@ export interface DemoOptions {
   /** Shows a line to the person who watches. */
   readonly tell: (line: string) => void;
   /** Lines behind the end of the story. */
-  readonly afterwards?: readonly string[];
+  readonly afterwards?: () => readonly string[];
 }
 
 /**
@@ -34,7 +35,7 @@ export interface DemoOptions {
  * aborts. Throws what the operator throws; that the demo did not come to its end is told.
  */
 export async function runDemo(options: DemoOptions, signal: AbortSignal): Promise<void> {
-  const { demo, world, clock, kubeconfig, tell, afterwards = [] } = options;
+  const { demo, world, clock, kubeconfig, tell, afterwards } = options;
   const { cluster } = world;
   const { crds, rules, operator } = installObjects({
     namespace: NAMESPACE,
@@ -60,15 +61,17 @@ export async function runDemo(options: DemoOptions, signal: AbortSignal): Promis
   const working = new AbortController();
   const stop = AbortSignal.any([signal, working.signal]);
   const onListening: OperatorWorld['onListening'] = (what, port) => {
+    demo.onListening?.(what, port);
     if (what === 'aggregated API')
       void applyObjects(cluster, clock, reachable(operator, port), stop).catch(told(tell, stop));
   };
-  const operating = operate(operatorOptions(options), { ...world, namespace: NAMESPACE, onListening }, stop);
+  const recovery = demo.environment && { settings: readRecoverySettings(demo.environment, () => '') };
+  const operating = operate(operatorOptions(options), { ...world, namespace: NAMESPACE, onListening, recovery }, stop);
   const { following, playing: story } = demo.begin(
     { cluster, clock, namespace: demo.namespace, kubeconfig, tell },
     stop,
   );
-  const playing = story.then(() => afterwards.forEach(tell)).catch(told(tell, stop));
+  const playing = story.then(() => afterwards?.().forEach(tell)).catch(told(tell, stop));
   try {
     // The operator ends with the signal alone; before that only by a failure.
     await Promise.race([operating, Promise.all([playing, aborted(stop)])]);

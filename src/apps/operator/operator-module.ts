@@ -15,6 +15,7 @@ import type { Turn } from '../../ports/source-tools.ts';
 import type { ControllerContext } from '../../runtime/controller-builder.ts';
 import type { Informer } from '../../runtime/informer.ts';
 import type { Runnable } from '../../runtime/manager.ts';
+import type { RecoveryConfig } from '../recovery/recovery-config.ts';
 import type { CachedKind } from './shared-informers.ts';
 import type { SyncRequests } from './sync-requests.ts';
 
@@ -37,8 +38,13 @@ export interface OperatorWorld {
   readonly readValues: (text: string, turn: Turn) => Promise<JsonMap>;
   readonly ruleRunner: RuleRunner & { close(): void };
   readonly events: (controller: string) => EventRecorder;
+  /** Required by `--controllers recovery`. */
+  readonly recovery?: RecoveryConfig | undefined;
   /** Called with the port as soon as a server listens. */
-  readonly onListening?: (what: 'operations' | 'aggregated API', port: number) => void;
+  readonly onListening?: (
+    what: 'operations' | 'aggregated API' | 'recovery API' | 'recovery admin API',
+    port: number,
+  ) => void;
 }
 
 /** What the modules of an operator share. */
@@ -46,7 +52,7 @@ export interface OperatorContext
   extends ControllerContext,
     Pick<
       OperatorWorld,
-      'namespace' | 'sources' | 'parseYaml' | 'readValues' | 'ruleRunner' | 'events' | 'onListening'
+      'namespace' | 'sources' | 'parseYaml' | 'readValues' | 'ruleRunner' | 'events' | 'recovery' | 'onListening'
     > {
   readonly options: OperatorOptions;
   /** The cluster of the Releases. Requests are counted; writes end before the right to write does. */
@@ -58,7 +64,7 @@ export interface OperatorContext
   readonly telemetry: PrometheusTelemetry;
   /** Serves /metrics. */
   readonly metrics: RequestListener;
-  /** `--installation-id`, or the uid of the namespace kube-system. */
+  /** `--installation-id`, or the uid of the namespace kube-system; '' if only recovery runs. */
   readonly installation: string;
   readonly syncs: SyncRequests;
 }
@@ -72,10 +78,10 @@ export interface ModuleParts {
 
 /** One system of the operator. Add a new one to `MODULES` in `run-operator.ts`. */
 export interface OperatorModule<Kind extends string = string> {
-  /** The name in `--controllers` that turns it on. Default: it is always on. */
-  readonly enabledBy?: ControllerName;
+  /** Returns whether it runs with these `--controllers`. */
+  isEnabled(controllers: ReadonlySet<ControllerName>): boolean;
   /** Kinds that it follows, by the names that `/readyz` has for them. */
   readonly informers: Readonly<Record<Kind, CachedKind>>;
-  /** Called once, when the cluster answers. */
-  setUp(operator: OperatorContext, informers: Readonly<Record<Kind, Informer>>): ModuleParts;
+  /** Called once, before anything runs. */
+  setUp(operator: OperatorContext, informers: Readonly<Record<Kind, Informer>>): ModuleParts | Promise<ModuleParts>;
 }

@@ -1,4 +1,4 @@
-import type { OperatorOptions } from '../../cli/operator.ts';
+import { isRecoveryOnly, type OperatorOptions } from '../../cli/operator.ts';
 import { ClusterCache } from '../../clusters/cluster-cache.ts';
 import { asString, field } from '../../core/object/fields.ts';
 import { MetricsAccess } from '../../http/operations/metrics-access.ts';
@@ -12,6 +12,7 @@ import { OWNS_ALL, ShardOwnership } from '../../runtime/ownership.ts';
 import { pause } from '../../runtime/pause.ts';
 import { Shards } from '../../runtime/shards.ts';
 import { measuredCluster } from './measured-cluster.ts';
+import { recovery, recoveryWithReleases } from './modules/recovery.ts';
 import { releaseApi } from './modules/release-api.ts';
 import { releaseHealth } from './modules/release-health.ts';
 import { releases } from './modules/releases.ts';
@@ -22,7 +23,15 @@ import { SharedInformers } from './shared-informers.ts';
 import { SyncRequests } from './sync-requests.ts';
 
 /** The systems of the operator. */
-const MODULES: readonly OperatorModule[] = [releaseApi, releaseHealth, ruleSets, releases, services];
+const MODULES: readonly OperatorModule[] = [
+  releaseApi,
+  releaseHealth,
+  ruleSets,
+  releases,
+  services,
+  recovery,
+  recoveryWithReleases,
+];
 
 /** ms that a write may take where leases say who may write: less than what is left of one that is renewed in time. */
 const WRITE_LIMIT = 4_000;
@@ -43,19 +52,23 @@ export async function operate(options: OperatorOptions, world: OperatorWorld, si
   const metrics = metricsHandler(telemetry, new MetricsAccess(cluster, clock));
   const shards = shardOwnership(options, world);
   const informers = new SharedInformers(cluster, clock, log);
-  const modules = MODULES.filter(({ enabledBy }) => enabledBy === undefined || options.controllers.has(enabledBy));
+  const modules = MODULES.filter((module) => module.isEnabled(options.controllers));
   // Made before the cluster answers, so that /readyz names them.
   for (const module of modules) informersOf(module, informers);
-  const operations = await serveOperations({
-    ...options.operations,
-    live: { process: () => undefined },
-    ready: { caches: () => informers.problem },
-    metrics,
-  });
-  world.onListening?.('operations', operations.port);
+  let isSetUp = false;
+  const operations =
+    options.operations &&
+    (await serveOperations({
+      ...options.operations,
+      live: { process: () => undefined },
+      ready: { caches: () => informers.problem ?? (isSetUp ? undefined : 'starting') },
+      metrics,
+    }));
+  if (operations) world.onListening?.('operations', operations.port);
   try {
     log.info({ cluster: cluster.description, controllers: [...options.controllers] }, 'starting');
-    const installation = options.installation ?? (await learnInstallation(cluster, world, signal));
+    const installation =
+      options.installation ?? (isRecoveryOnly(options) ? '' : await learnInstallation(cluster, world, signal));
     if (!signal.aborted) {
       const clusters = new ClusterCache({ clock, clients });
       clusters.start(signal);
@@ -71,7 +84,8 @@ export async function operate(options: OperatorOptions, world: OperatorWorld, si
         installation,
         syncs: new SyncRequests(cluster, clock, log),
       };
-      const parts = modules.map((module) => module.setUp(context, informersOf(module, informers)));
+      const parts = await Promise.all(modules.map((module) => module.setUp(context, informersOf(module, informers))));
+      isSetUp = true;
       const manager = new Manager({
         clock,
         informers: informers.all,
@@ -83,7 +97,7 @@ export async function operate(options: OperatorOptions, world: OperatorWorld, si
     log.info({}, 'ended');
   } finally {
     world.ruleRunner.close();
-    await Promise.all([operations.close(), clients.close()]);
+    await Promise.all([operations?.close(), clients.close()]);
   }
 }
 

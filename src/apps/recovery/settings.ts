@@ -66,8 +66,8 @@ function readNotifications(reader: EnvironmentReader) {
   if (reader.has(NOTIFICATIONS.webhookUrl) !== reader.has(NOTIFICATIONS.webhookSecret)) {
     reader.problems.push('NOTIFY_WEBHOOK_URL and NOTIFY_WEBHOOK_SECRET need each other; set both');
   }
-  if (reader.has(NOTIFICATIONS.commitStatus) && !reader.has(GITHUB.token) && !reader.has(GITHUB.appId)) {
-    reader.problems.push('GITHUB_COMMIT_STATUS needs credentials; set GITHUB_TOKEN or GITHUB_APP_*');
+  if (reader.has(NOTIFICATIONS.commitStatus) && !reader.has(GITHUB.token)) {
+    reader.problems.push('GITHUB_COMMIT_STATUS needs a token; set GITHUB_TOKEN');
   }
   return reader.read(NOTIFICATIONS);
 }

@@ -12,7 +12,8 @@ export const addOperatorCommand: AddCommand = (program, context) => {
         'Works on the Releases of a cluster until SIGTERM or Ctrl-C: renders and applies, assesses health, finds drift.\n' +
           'Writes its log to stderr, a JSON object per line.\n\n' +
           '  convoy operator                        with the current context, or the cluster of this pod\n' +
-          '  convoy operator --shards 16            one of several replicas that share the work',
+          '  convoy operator --shards 16            one of several replicas that share the work\n' +
+          '  convoy operator --controllers recovery only the recovery engine; see docs/spec/recovery-settings.md',
       )
       .option('--controllers <names>', 'what it does: release, observer, services, recovery', 'release,observer')
       .option('--shards <number>', 'divide Releases into so many shards among the replicas (default: no other replica)')
@@ -35,7 +36,10 @@ export const addOperatorCommand: AddCommand = (program, context) => {
       .option('--no-aggregated-api', 'do not serve /health and /sync')
       .option('--aggregated-api-bind-address <address>', 'where /health and /sync listen, over TLS', '0.0.0.0:6443')
       .option('--aggregated-api-service <name>', 'the Service by which the API server reaches them', 'convoy')
-      .option('--health-bind-address <address>', 'where /livez, /readyz and /metrics listen', '127.0.0.1:8080')
+      .option(
+        '--health-bind-address <address>',
+        'where /livez, /readyz and /metrics listen (default: 127.0.0.1:8080; PORT if only recovery runs)',
+      )
       .option('--cache-dir <folder>', 'where fetched sources are kept (default: in the temporary folder)')
       .option('--workers <number>', 'Releases that are worked on at once; one namespace gets a quarter', '64')
       .option('--k0rdent-namespace <name>', 'where k0rdent runs, for the controller `services` (default: kcm-system)')

@@ -4,6 +4,7 @@ import {
   CONTROLLERS,
   type ControllerName,
   DEFAULT_SERVICE_ACCOUNT,
+  isRecoveryOnly,
   LOG_LEVELS,
   type LogLevel,
   type OperatorOptions,
@@ -26,7 +27,7 @@ export interface OperatorFlags extends ClusterFlags {
   readonly aggregatedApi: boolean;
   readonly aggregatedApiBindAddress: string;
   readonly aggregatedApiService: string;
-  readonly healthBindAddress: string;
+  readonly healthBindAddress?: string;
   readonly cacheDir?: string;
   readonly workers: string;
   readonly k0rdentNamespace?: string;
@@ -47,9 +48,11 @@ const INSTALLATION = /^[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$/;
 
 /** Everything that can be wrong with the flags is found here, before anything is done. Throws a ConvoyError. */
 export function compileOperatorOptions(flags: OperatorFlags): OperatorOptions {
+  const controllers = controllersOf(flags.controllers);
+  const { healthBindAddress = isRecoveryOnly({ controllers }) ? undefined : '127.0.0.1:8080' } = flags;
   return {
     cluster: clusterChoice(flags),
-    controllers: controllersOf(flags.controllers),
+    controllers,
     shards: shardsOf(flags),
     installation: matching('--installation-id', flags.installationId, INSTALLATION, 'letters, digits, - _ .'),
     defaultServiceAccount: defaultServiceAccountOf(flags),
@@ -57,7 +60,7 @@ export function compileOperatorOptions(flags: OperatorFlags): OperatorOptions {
     insecureKubeconfigExec: flags.insecureKubeconfigExec ?? false,
     allowLocalAddresses: flags.allowLocalAddresses ?? false,
     aggregatedApi: flags.aggregatedApi ? aggregatedApiOf(flags) : undefined,
-    operations: addressOf('--health-bind-address', flags.healthBindAddress),
+    operations: healthBindAddress === undefined ? undefined : addressOf('--health-bind-address', healthBindAddress),
     cacheFolder: flags.cacheDir,
     workers: wholeNumber('--workers', flags.workers, MOST_WORKERS),
     services: serviceOptionsOf(flags),

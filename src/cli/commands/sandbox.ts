@@ -24,7 +24,7 @@ export const addSandboxCommand: AddCommand = (program, context) => {
       false,
     )
     .option('--k0rdent', 'serve the kinds of k0rdent and ProjectSveltos too, with a simulated Sveltos', false)
-    .option('--demo [name]', 'run the operator in it and play a story: release (the default) or k0rdent')
+    .option('--demo [name]', 'run the operator in it and play a story: release (the default), k0rdent or recovery')
     .action(async (flags: SandboxFlags) => {
       const { runSandboxCommand } = await import('./run-sandbox.ts');
       await runSandboxCommand(flags, context);

@@ -1,5 +1,6 @@
 import { GROUP, INVENTORIES, RELEASES, SUBRESOURCES_GROUP, VERSION } from '../../core/api/index.ts';
 import type { KubernetesObject } from '../../core/object/kubernetes-object.ts';
+import { isRecoveryOnly } from '../operator.ts';
 import {
   type AccessRule,
   clusterRole,
@@ -10,7 +11,7 @@ import {
   roleBinding,
   rule,
 } from './access-rule.ts';
-import { type InstallOptions, isRecoveryOnly } from './options.ts';
+import type { InstallOptions } from './options.ts';
 import { READS } from './reads.ts';
 import { recoveryAccess } from './recovery.ts';
 

@@ -31,8 +31,3 @@ export interface InstallOptions {
   /** Further flags of `convoy operator`. */
   readonly operatorFlags: readonly string[];
 }
-
-/** Reports whether only the recovery engine runs, which needs neither convoy's CRDs nor cluster-wide rights. */
-export function isRecoveryOnly({ controllers }: Pick<InstallOptions, 'controllers'>): boolean {
-  return controllers.size === 1 && controllers.has('recovery');
-}

@@ -1,6 +1,7 @@
 import { ConvoyError } from '../../core/errors/index.ts';
 import type { ControllerName } from '../operator.ts';
-import { isRecoveryOnly, type RecoveryInstallOptions } from './options.ts';
+import { isRecoveryOnly } from '../operator.ts';
+import type { RecoveryInstallOptions } from './options.ts';
 
 /** The flags of `convoy install` that concern the controller `recovery`. */
 export interface RecoveryFlags {

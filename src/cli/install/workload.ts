@@ -1,6 +1,7 @@
 import { SUBRESOURCES_GROUP, VERSION } from '../../core/api/index.ts';
 import type { KubernetesObject } from '../../core/object/kubernetes-object.ts';
-import { type InstallOptions, isRecoveryOnly } from './options.ts';
+import { isRecoveryOnly } from '../operator.ts';
+import type { InstallOptions } from './options.ts';
 import { RECOVERY_DATA_PATH, RECOVERY_NAME, RECOVERY_PORT, recoveryEnvironment, recoveryObjects } from './recovery.ts';
 
 const LABELS = { 'app.kubernetes.io/name': 'convoy', 'app.kubernetes.io/component': 'operator' };

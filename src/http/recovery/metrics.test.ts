@@ -10,7 +10,7 @@ function setUp() {
     overdueTimers: 3,
     openCircuits: 1,
   }));
-  metrics.addGauges({ gauges, outboxPending: async () => 4, isStoreDurable: true, isUnauthenticated: false });
+  metrics.addGauges({ gauges, outboxPending: async () => 4, isStoreDurable: () => true, isUnauthenticated: false });
   return { metrics, gauges, scrape: () => metrics.registry.metrics() };
 }
 

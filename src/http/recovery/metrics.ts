@@ -45,7 +45,7 @@ const READ_TIMEOUT = 2 * SECOND;
 export interface GaugeSource {
   gauges(): Promise<RecoveryGauges>;
   outboxPending(): Promise<number>;
-  readonly isStoreDurable: boolean;
+  isStoreDurable(): boolean;
   readonly isUnauthenticated: boolean;
 }
 
@@ -82,7 +82,7 @@ export class PrometheusRecoveryMetrics extends PrometheusMetrics implements Reco
       'Undelivered notifications.',
       bestEffort(() => source.outboxPending()),
     );
-    this.#addGauge('recovery_store_durable', '1 if the store survives a crash.', () => Number(source.isStoreDurable));
+    this.#addGauge('recovery_store_durable', '1 if the store survives a crash.', () => Number(source.isStoreDurable()));
     this.#addGauge('recovery_unauthenticated', '1 if the API serves anybody.', () => Number(source.isUnauthenticated));
   }
 

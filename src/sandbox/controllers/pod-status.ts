@@ -20,9 +20,9 @@ function containerState({ state, since }: Stage, image: string, { placed }: Plac
       return { state: { running: { startedAt } } };
     case 'pull-error': {
       const reason = state.backingOff ? 'ImagePullBackOff' : 'ErrImagePull';
-      const message = state.backingOff
-        ? `Back-off pulling image "${image}"`
-        : `failed to pull and unpack image "${image}": not found`;
+      const error = `failed to pull and unpack image "${image}": not found`;
+      // Since Kubernetes 1.32 the kubelet keeps the error in the message while it backs off.
+      const message = state.backingOff ? `Back-off pulling image "${image}": ErrImagePull: ${error}` : error;
       return { state: { waiting: { reason, message } } };
     }
     case 'backing-off': {

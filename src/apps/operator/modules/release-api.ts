@@ -1,3 +1,4 @@
+import { isRecoveryOnly } from '../../../cli/operator.ts';
 import { KubeConfigError } from '../../../clusters/cluster-access.ts';
 import { diffRelease } from '../../../controllers/drift/index.ts';
 import { targetClusterOf } from '../../../core/release/target-cluster.ts';
@@ -11,6 +12,7 @@ import { ReleaseCache } from './release-cache.ts';
 
 /** Shows Releases: in metrics, and by /health, /diff and /sync behind the API server. */
 export const releaseApi: OperatorModule<'releases' | 'inventories'> = {
+  isEnabled: (controllers) => !isRecoveryOnly({ controllers }),
   informers: { releases: RELEASE, inventories: INVENTORY },
   setUp: (operator, informers) => {
     const releases = new ReleaseCache(informers);

@@ -4,7 +4,7 @@ import { GLOBAL_RULE_SET, INVENTORY, LOCAL_RULE_SET, RELEASE } from './kinds.ts'
 
 /** Assesses the health of Releases and finds their drift. */
 export const releaseHealth: OperatorModule<'releases' | 'inventories' | 'globalRuleSets' | 'localRuleSets'> = {
-  enabledBy: 'observer',
+  isEnabled: (controllers) => controllers.has('observer'),
   informers: {
     releases: RELEASE,
     inventories: INVENTORY,

@@ -4,7 +4,7 @@ import { CONFIG_MAP, INVENTORY, RELEASE, SECRET } from './kinds.ts';
 
 /** Applies Releases. */
 export const releases: OperatorModule<'releases' | 'inventories' | 'configMaps' | 'secrets'> = {
-  enabledBy: 'release',
+  isEnabled: (controllers) => controllers.has('release'),
   informers: { releases: RELEASE, inventories: INVENTORY, configMaps: CONFIG_MAP, secrets: SECRET },
   setUp: (operator, informers) => {
     const { cluster: home, clients, namespace: operatorNamespace, options, syncs } = operator;

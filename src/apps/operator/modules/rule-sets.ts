@@ -4,7 +4,7 @@ import { GLOBAL_RULE_SET, LOCAL_RULE_SET } from './kinds.ts';
 
 /** Checks rule sets. */
 export const ruleSets: OperatorModule<'globalRuleSets' | 'localRuleSets'> = {
-  enabledBy: 'observer',
+  isEnabled: (controllers) => controllers.has('observer'),
   informers: { globalRuleSets: GLOBAL_RULE_SET, localRuleSets: LOCAL_RULE_SET },
   setUp: (operator, { globalRuleSets: global, localRuleSets: local }) => {
     const { cluster, ruleRunner } = operator;

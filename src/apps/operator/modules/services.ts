@@ -22,7 +22,7 @@ const RULE_MAP: CachedKind = {
 export const services: OperatorModule<
   'serviceSets' | 'providers' | 'ruleMaps' | 'clusterDeployments' | 'multiClusterServices'
 > = {
-  enabledBy: 'services',
+  isEnabled: (controllers) => controllers.has('services'),
   informers: {
     serviceSets: SERVICE_SET,
     providers: PROVIDER,

@@ -16,7 +16,9 @@ export function isDuplicate({ report, recovery, policy, now }: Transition): bool
   const seen = recovery.facts.find((one) => one.fact === fact);
   if (seen === undefined || policy.eventIdentity === 'every') return false;
   const isOpen =
-    recovery.phase.name !== 'Done' && [recovery.report, recovery.queued].some((one) => one && factOf(one) === fact);
+    report.status === 'failed' &&
+    recovery.phase.name !== 'Done' &&
+    [recovery.report, recovery.queued].some((one) => one && factOf(one) === fact);
   return isOpen || now - seen.at < policy.duplicateWindow;
 }
 

@@ -1,0 +1,24 @@
+import type { Informer } from '../../../runtime/informer.ts';
+import type { ModuleParts, OperatorContext, OperatorModule } from '../operator-module.ts';
+import { RELEASE } from './kinds.ts';
+
+/** Retries, rolls back or reports the failed deployments of pipelines. */
+export const recovery: OperatorModule<never> = {
+  isEnabled: (controllers) => controllers.has('recovery') && !controllers.has('release'),
+  informers: {},
+  setUp: (operator) => start(operator, undefined),
+};
+
+/** The same beside Releases, which then use its push webhooks and notifications. */
+export const recoveryWithReleases: OperatorModule<'releases'> = {
+  isEnabled: (controllers) => controllers.has('recovery') && controllers.has('release'),
+  informers: { releases: RELEASE },
+  setUp: (operator, { releases }) => start(operator, releases),
+};
+
+/** Loads the engine and its libraries only in operators that run it. */
+async function start(operator: OperatorContext, releases: Informer | undefined): Promise<ModuleParts> {
+  if (operator.recovery === undefined) throw new Error('the recovery engine has no settings');
+  const { startRecovery } = await import('../../recovery/start-recovery.ts');
+  return startRecovery(operator, operator.recovery, releases);
+}

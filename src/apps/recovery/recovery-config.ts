@@ -1,0 +1,15 @@
+import type { BlockList } from 'node:net';
+import type { GitHubOptions } from '../../adapters/ci/github/index.ts';
+import type { ApiServerProxy } from '../../adapters/pod-probe/index.ts';
+import type { RecoverySettings } from './settings.ts';
+
+/** What the recovery engine needs of its process. */
+export interface RecoveryConfig {
+  readonly settings: RecoverySettings;
+  /** The namespace of the engine's pod, if it runs in one. */
+  readonly ownNamespace?: string | undefined;
+  /** Addresses that probes never call. */
+  readonly denied?: BlockList | undefined;
+  readonly apiServerProxy?: ApiServerProxy;
+  readonly httpProxy?: GitHubOptions['proxy'];
+}
