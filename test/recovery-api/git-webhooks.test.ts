@@ -6,7 +6,8 @@ import type { RecoveryApiOptions } from '../../src/http/recovery/options.ts';
 import { serve } from './serve.ts';
 import { bearer } from './server.ts';
 
-const EVENTS: { name: string; examples: JsonMap[] }[] = createRequire(import.meta.url)('@octokit/webhooks-examples');
+const require = createRequire(import.meta.url);
+const EVENTS: { name: string; examples: JsonMap[] }[] = require('@octokit/webhooks-examples');
 const examplesOf = (event: string) => EVENTS.find(({ name }) => name === event)!.examples;
 
 async function start(sender: object = {}) {
