@@ -30,6 +30,21 @@ describe('convoy sandbox --demo', () => {
     expect(existsSync(kubeconfig)).toBe(false);
   });
 
+  it('recovery: a duplicate, three retries and a rollback', { timeout: 180_000 }, async () => {
+    const child = spawn(process.execPath, [main, 'sandbox', '--demo=recovery']);
+    onTestFinished(() => void child.kill('SIGKILL'));
+    const ended = once(child, 'exit');
+    let output = '';
+    for await (const line of createInterface({ input: child.stdout })) {
+      output += `${line}\n`;
+      if (line.startsWith('Ctrl-C')) break;
+    }
+    expect(output.match(/(?<=failed → )\w+/g)?.sort()).toEqual(['duplicate', 'retry', 'retry', 'retry', 'rollback']);
+    expect(output).toMatch(/rollback_completed.*the image is \S+:v1/s);
+    child.kill('SIGINT');
+    expect(await ended).toEqual([0, null]);
+  });
+
   it.each([
     [['--demo'], 'release'],
     [['--demo=release'], 'release'],
@@ -48,7 +63,7 @@ describe('convoy sandbox --demo', () => {
     expect(await run(['sandbox', '--demo', 'opera'])).toEqual({
       code: 2,
       out: '',
-      err: 'convoy: there is no demo "opera"; use release, k0rdent\n',
+      err: 'convoy: there is no demo "opera"; use release, k0rdent, recovery\n',
     });
   });
 });

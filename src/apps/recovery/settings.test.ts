@@ -98,7 +98,7 @@ describe('invalid settings', () => {
     [{ GITHUB_API_URL: 'http://planted.example' }, 'must be an https URL'],
     [{ GITHUB_REPO: 'a/..' }, 'must be owner/repo'],
     [{ GITHUB_APP_ID: '1' }, 'GITHUB_APP_PRIVATE_KEY must be set'],
-    [{ GITHUB_COMMIT_STATUS: 'shop=a/b' }, 'needs credentials'],
+    [{ GITHUB_COMMIT_STATUS: 'shop=a/b' }, 'needs a token'],
     [{ HEALTH_CHECK_PATH: '//planted' }, 'must be a URL path'],
     [{ POD_CIDRS: '10.0.0.0/8,10.0.0.0/33' }, 'each a network'],
     [{ RECOVERY_HEALTH_INTERVAL: '0' }, 'must be seconds'],

@@ -19,7 +19,7 @@ const act = (action: Action, message: string): ReasonKind => ({ action, message 
 const owned = (owner: string): ReasonKind =>
   alert(`Not rolled back: ${owner} manages the Deployment and would undo the change; roll back there`);
 
-/** Every reason for a decision. The table in docs/spec/recovery.md is generated from this one. */
+/** Every reason for a decision. docs/spec/recovery-reasons.md is generated from this table. */
 export const REASONS = {
   retry_scheduled: act('retry', 'Retry scheduled'),
   retries_exhausted: act('rollback', 'No retries left; rolling back'),

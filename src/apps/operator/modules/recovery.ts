@@ -19,6 +19,6 @@ export const recoveryWithReleases: OperatorModule<'releases'> = {
 /** Loads the engine and its libraries only in operators that run it. */
 async function start(operator: OperatorContext, releases: Informer | undefined): Promise<ModuleParts> {
   if (operator.recovery === undefined) throw new Error('the recovery engine has no settings');
-  const { startRecovery } = await import('../../recovery/start-recovery.ts');
+  const { startRecovery } = await import('../start-recovery.ts');
   return startRecovery(operator, operator.recovery, releases);
 }

@@ -17,11 +17,11 @@ import type { Clock } from '../../ports/clock.ts';
 import type { Notifier } from '../../ports/notifier.ts';
 import type { Informer } from '../../runtime/informer.ts';
 import { aborted } from '../../runtime/pause.ts';
-import type { ModuleParts, OperatorContext } from '../operator/operator-module.ts';
+import { openStore } from '../recovery/open-store.ts';
+import type { RecoveryConfig } from '../recovery/recovery-config.ts';
+import type { RecoverySettings } from '../recovery/settings.ts';
 import { version } from '../version.ts';
-import { openStore } from './open-store.ts';
-import type { RecoveryConfig } from './recovery-config.ts';
-import type { RecoverySettings } from './settings.ts';
+import type { ModuleParts, OperatorContext } from './operator-module.ts';
 
 /** Opens the store and the ports of the recovery engine, and returns what the operator runs. Throws ConvoyError. */
 export async function startRecovery(
