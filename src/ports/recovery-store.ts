@@ -8,7 +8,7 @@ export const KEY_PREFIX = 'convoy:r:';
 
 /** The values of some keys at one moment. */
 export interface Snapshot {
-  /** ms since 1970 by the store's clock, which all replicas share and which never runs backwards. */
+  /** ms since 1970 by the store's clock, which all replicas share. It may be set back, so a stored time can be later. */
   readonly now: number;
   /** In the order of the keys; undefined for a key that is missing or expired. */
   readonly values: readonly (string | undefined)[];
@@ -86,7 +86,10 @@ export interface RecoveryStore {
   read(keys: readonly string[]): Promise<Snapshot>;
   /** Resolves when the changes are durable. */
   commit(commit: Commit): Promise<CommitResult>;
-  /** Leases timers that are due and not leased, earliest first. A timer stays due until a commit moves or deletes it. */
+  /**
+   * Leases timers that are due and not leased, earliest first. A timer stays due until a commit moves or deletes it. Leases with more
+   * than `duration` left, as after the clock was set back, are shortened to it.
+   */
   claim(queue: string, options: { readonly limit: number; readonly duration: number }): Promise<readonly TimerLease[]>;
   /** Ends a lease. Does nothing if it is lost. */
   release(lease: TimerLease): Promise<void>;

@@ -85,6 +85,23 @@ describe('the outbox', () => {
     expect(await audit()).toEqual(['a hook']);
   });
 
+  it.each([
+    ['the clock was set back', () => clock.advance(-DAY)],
+    [
+      'its throttle was damaged',
+      () => store.commit({ writes: [{ key: 'convoy:r:outbox:hook:throttle', value: '{' }] }),
+    ],
+  ])('goes on after %s', async (_, fault) => {
+    const { throttled, sent } = channel();
+    const { add, sendAfter } = replica(throttled);
+    await add('a');
+    await sendAfter(0);
+    await fault();
+    await add('b');
+    await sendAfter(SECOND);
+    expect(sent).toEqual(['a', 'b']);
+  });
+
   it('backs off, and gives up after 10 tries', async () => {
     const { notifier, sent, respond } = channel();
     respond.mockResolvedValue(FAILED);

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { openSqliteStore } from '../../src/adapters/stores/sqlite/index.ts';
+import { readRecovery } from '../../src/controllers/recovery/records.ts';
 import { DAY, MINUTE, SECOND } from '../../src/core/object/time-units.ts';
 import { type RecoveryStore, StoreError } from '../../src/ports/recovery-store.ts';
 import { eventOf, IN_RUN, ORIGIN, RUN, STORES, startAtV2, startWorld, type World } from './world.ts';
@@ -84,6 +85,37 @@ describe.each(STORES)('on %s', (store) => {
     woken.resolve();
     await sleeper;
     expect([await world.tag(), await world.trail('v2')]).toEqual(['v2', trail]);
+  });
+
+  it('a replica that freezes while it stores the intent to re-run sends no request when it wakes up', async () => {
+    const world = await startWorld({}, store);
+    const [frozen, woken] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+    const { recovery_id } = await world.fail('v2', IN_RUN);
+    let gate = Promise.resolve();
+    const freezing = intercepted(world.store, async (_, call) => {
+      const result = await gate.then(call);
+      if ((await readRecovery(world.store, recovery_id))?.attempt === 2) {
+        gate = woken.promise;
+        frozen.resolve();
+      }
+      return gate.then(() => result);
+    });
+    await world.clock.advance(MINUTE);
+    const sleeper = world.drain(world.replica({ store: freezing }));
+    await frozen.promise;
+    await world.pass(MINUTE, 10 * SECOND);
+    woken.resolve();
+    await sleeper;
+    expect(world.rerunRequests).toBe(1);
+  });
+
+  it('a re-run that reports although its response was lost is in the audit trail', async () => {
+    const world = await startWorld({}, store);
+    world.github.script('rerun', { response: 'reset', afterProcessing: true });
+    await world.fail('v2', IN_RUN);
+    await world.pass(12 * SECOND);
+    await world.report('success', 'v2', IN_RUN);
+    expect((await world.trail('v2')).slice(-3)).toEqual(['retry_issued', 'deployment_received', 'state_saved']);
   });
 
   it('nothing is accepted or done while the store is down, and the due retry fires when it is back', async () => {

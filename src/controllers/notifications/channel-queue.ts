@@ -1,5 +1,6 @@
 import type { Notification } from '../../core/notifications/notification.ts';
 import { type Throttle, UNTHROTTLED } from '../../core/notifications/throttle.ts';
+import { parseRecord } from '../../core/object/parse-record.ts';
 import { DAY, SECOND } from '../../core/object/time-units.ts';
 import type { Notifier } from '../../ports/notifier.ts';
 import type { Outbox } from '../../ports/outbox.ts';
@@ -62,23 +63,25 @@ export class ChannelQueue {
     };
   }
 
-  throttle(throttle: Throttle): Changes {
+  throttle(throttle: Throttle, now: number): Changes {
     return {
-      writes: [{ key: this.#key('throttle'), value: JSON.stringify(throttle), ttl: DAY }],
+      writes: [{ key: this.#key('throttle'), value: JSON.stringify({ ...throttle, writtenAt: now }), ttl: DAY }],
       timers: [this.#senderTimer(throttle.notBefore)],
     };
   }
 
+  /** Ignores a throttle from before the clock was set back. */
   async readThrottle(): Promise<{ readonly now: number; readonly throttle: Throttle }> {
     const { now, values } = await this.#store.read([this.#key('throttle')]);
-    return { now, throttle: values[0] === undefined ? UNTHROTTLED : JSON.parse(values[0]) };
+    const stored = parseRecord<Throttle & { readonly writtenAt: number }>(values[0]);
+    return { now, throttle: stored !== undefined && stored.writtenAt <= now ? stored : UNTHROTTLED };
   }
 
   /** Returns undefined if the row has expired, or if a newer notification overwrites it. */
   async readRow(id: string): Promise<Row | undefined> {
     const [text] = (await this.#store.read([this.#key(`row:${id}`)])).values;
-    if (text === undefined) return undefined;
-    const row: Row = JSON.parse(text);
+    const row = parseRecord<Row>(text);
+    if (row === undefined) return undefined;
     const key = this.#newestKey(row.notification);
     if (key === undefined) return row;
     const [newest] = (await this.#store.read([key])).values;

@@ -47,7 +47,7 @@ export class ChannelSender {
     const { store } = this.#options;
     const { now, throttle } = await this.queue.readThrottle();
     if (now < throttle.notBefore) {
-      await store.commit({ lease, ...this.queue.throttle(throttle) });
+      await store.commit({ lease, ...this.queue.throttle(throttle, now) });
       return;
     }
     const limit = this.#isThrottled ? MAX_SUMMARY_SIZE : 1;
@@ -97,7 +97,7 @@ export class ChannelSender {
         ? this.queue.put({ ...row, failures: row.failures + 1 }, now + backoff(row))
         : this.queue.remove(row.notification.id),
     );
-    changes.push(this.queue.throttle(this.#nextThrottle(throttle, rows.length, result, now)));
+    changes.push(this.queue.throttle(this.#nextThrottle(throttle, rows.length, result, now), now));
     const delivered = result.kind === 'delivered' ? rows : [];
     const logs = delivered.flatMap(({ notification }) => onDelivered(notification, this.#notifier.channel, now));
     if ((await store.commit({ lease, logs, ...mergeChanges(changes) })) !== 'committed') return;

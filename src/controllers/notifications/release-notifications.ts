@@ -7,6 +7,7 @@ import {
 } from '../../core/notifications/release-notifications.ts';
 import { asTime } from '../../core/object/fields.ts';
 import type { KubernetesObject } from '../../core/object/kubernetes-object.ts';
+import { parseRecord } from '../../core/object/parse-record.ts';
 import { DAY, MINUTE, SECOND } from '../../core/object/time-units.ts';
 import type { Cluster } from '../../ports/cluster.ts';
 import type { Outbox } from '../../ports/outbox.ts';
@@ -68,7 +69,7 @@ class NotificationReconciler implements Reconciler<string> {
     const key = `${KEY_PREFIX}release-notified:${uid}`;
     const { now, values } = await store.read([key, FIRST_START]);
     const [value, firstStart = now] = values;
-    const record: ReleaseRecord | undefined = value === undefined ? undefined : JSON.parse(value);
+    const record = parseRecord<ReleaseRecord>(value);
     const isFresh = record !== undefined && now - record.writtenAt < DAY;
     if (isFresh && releaseTransition(cached, record.notified, now) === undefined) return resync(cached);
 

@@ -1,15 +1,16 @@
 import { randomUUID } from 'node:crypto';
+import { parseRecord } from '../../core/object/parse-record.ts';
 import { DAY, HOUR, SECOND } from '../../core/object/time-units.ts';
 import type { Policy } from '../../core/recovery/policy.ts';
 import type { RecoveryStore } from '../../ports/recovery-store.ts';
 import { KEYS } from './keys.ts';
-import { parseRecord } from './records.ts';
 
 interface LockState {
   /** Undefined once released. */
   readonly holder?: string | undefined;
   /** When the lock can be taken next. */
   readonly until: number;
+  readonly writtenAt?: number;
   /** The sender whose retry took it last, and another one whose turn is next. */
   readonly sender?: string;
   readonly next?: string;
@@ -78,9 +79,13 @@ export class CiLock {
         now,
         values: [value],
       } = await this.#store.read([key]);
-      const [result, next] = change(parseRecord<LockState>(value) ?? { until: 0, hour: 0, counts: [] }, now);
+      const stored = parseRecord<LockState>(value) ?? { until: 0, hour: 0, counts: [] };
+      // If the clock was set back, the lock keeps the time that it had left.
+      const stepBack = (stored.writtenAt ?? now) - now;
+      const shifted = stepBack > 0 ? { ...stored, until: stored.until - stepBack } : undefined;
+      const [result, next = shifted] = change(shifted ?? stored, now);
       if (next === undefined) return result;
-      const writes = [{ key, value: JSON.stringify(next), ttl: DAY }];
+      const writes = [{ key, value: JSON.stringify({ ...next, writtenAt: now }), ttl: DAY }];
       if ((await this.#store.commit({ expect: [{ key, value }], writes })) === 'committed') return result;
     }
   }

@@ -1,3 +1,4 @@
+import { parseRecord } from '../../core/object/parse-record.ts';
 import { currentState, serviceOf } from '../../core/recovery/deployment-state.ts';
 import { type Recovery, recoveryId } from '../../core/recovery/recovery.ts';
 import { factOf, reportOf, runIdOf } from '../../core/recovery/report.ts';
@@ -8,7 +9,7 @@ import { withTimeout } from '../../runtime/with-timeout.ts';
 import { KEYS, RETENTION } from './keys.ts';
 import { statusLabel } from './publish.ts';
 import { runStep } from './reconcile.ts';
-import { parseRecord, readRecovery } from './records.ts';
+import { readRecovery } from './records.ts';
 import { type EngineContext, Step } from './step.ts';
 
 /** What is remembered of a delivery id. */

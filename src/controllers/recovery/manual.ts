@@ -2,12 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { auditRecord } from '../../core/recovery/audit.ts';
 import { messageOf, type Reason } from '../../core/recovery/reasons.ts';
 import { isRollingBack, type Recovery, recoveryId } from '../../core/recovery/recovery.ts';
-import {
-  administer,
-  emptyHistory,
-  type ServiceHistory,
-  summarizeService,
-} from '../../core/recovery/service-history.ts';
+import { administer, parseHistory, summarizeService } from '../../core/recovery/service-history.ts';
 import { versionOf } from '../../core/recovery/target.ts';
 import { requestRetry, requestRollback } from '../../core/recovery/transitions/manual.ts';
 import type {
@@ -19,7 +14,7 @@ import type {
 } from '../../core/recovery/wire.ts';
 import type { RecoveryStore } from '../../ports/recovery-store.ts';
 import { KEYS } from './keys.ts';
-import { parseRecord, readRecovery, scopeOf } from './records.ts';
+import { readRecovery, scopeOf } from './records.ts';
 import type { EngineContext } from './step.ts';
 import { readLive } from './workloads.ts';
 
@@ -122,5 +117,5 @@ export async function readHistory(store: RecoveryStore, service: ServiceRef) {
     now,
     values: [value, lastSuccessful],
   } = await store.read([KEYS.history(service), KEYS.lastSuccessful(service)]);
-  return { now, value, lastSuccessful, history: parseRecord<ServiceHistory>(value) ?? emptyHistory() };
+  return { now, value, lastSuccessful, history: parseHistory(value) };
 }

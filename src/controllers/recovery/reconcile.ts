@@ -1,4 +1,5 @@
 import { assertNever } from '../../core/object/assert-never.ts';
+import { parseRecord } from '../../core/object/parse-record.ts';
 import { SECOND } from '../../core/object/time-units.ts';
 import type { Observation } from '../../core/recovery/evidence.ts';
 import { isRollingBack, type PhaseOf, type Recovery } from '../../core/recovery/recovery.ts';
@@ -17,7 +18,6 @@ import { StoreError, type TimerLease } from '../../ports/recovery-store.ts';
 import { asError } from '../../runtime/as-error.ts';
 import { checkOnce, isRunningHealthy } from './check-health.ts';
 import { KEYS, queueOf } from './keys.ts';
-import { parseRecord } from './records.ts';
 import { retry } from './retry.ts';
 import { awaitRollout, patch, verifyHealth, watchForRevert } from './rollback.ts';
 import { type EngineContext, Step } from './step.ts';

@@ -1,14 +1,19 @@
 import type { Notification } from '../../core/notifications/notification.ts';
+import { parseRecord } from '../../core/object/parse-record.ts';
+import { MINUTE } from '../../core/object/time-units.ts';
 import { auditRecord } from '../../core/recovery/audit.ts';
 import { type Circuit, CLOSED_CIRCUIT } from '../../core/recovery/circuit.ts';
 import { currentState } from '../../core/recovery/deployment-state.ts';
-import type { Phase, Recovery } from '../../core/recovery/recovery.ts';
-import { emptyHistory, type ServiceHistory } from '../../core/recovery/service-history.ts';
+import { isRollingBack, type Phase, type Recovery } from '../../core/recovery/recovery.ts';
+import { parseHistory, type ServiceHistory } from '../../core/recovery/service-history.ts';
 import type { Records, Transition } from '../../core/recovery/transitions/transition.ts';
 import type { AuditRecord, ServiceRef } from '../../core/recovery/wire.ts';
 import type { Outbox } from '../../ports/outbox.ts';
 import type { Commit, IndexEntry, LogEntry, RecoveryStore, Timer, Write } from '../../ports/recovery-store.ts';
 import { auditLog, INDEXES, KEYS, queueOf, RETENTION } from './keys.ts';
+
+/** A rollback polls every few seconds. If it is due later than this, the clock was set back. */
+const MAX_POLL_DELAY = 10 * MINUTE;
 
 /** Names the records of one transition. */
 export interface Scope {
@@ -29,11 +34,6 @@ export interface StoredRecords extends Records {
 
 export function scopeOf({ id, service, report }: Recovery): Scope {
   return { service, recoveryId: id, deploymentId: report.deploymentId, sender: report.origin.sender };
-}
-
-/** Parses a record that only convoy writes. */
-export function parseRecord<Record>(text: string | undefined): Record | undefined {
-  return text === undefined ? undefined : JSON.parse(text);
 }
 
 export async function readRecovery(store: RecoveryStore, id: string): Promise<Recovery | undefined> {
@@ -61,12 +61,26 @@ export async function readRecords(store: RecoveryStore, scope: Scope): Promise<S
     recoveryId,
     recovery,
     phase: recovery?.phase ?? { name: 'Done' },
-    history: parseRecord<ServiceHistory>(history) ?? emptyHistory(),
+    history: await withoutLostRollback(store, parseHistory(history), recoveryId, now),
     lastSuccessful,
     circuit: parseRecord<Circuit>(circuit) ?? CLOSED_CIRCUIT,
     values: new Map(keys.map((key, index) => [key, values[index]])),
     ...currentState(service, shared, own),
   };
+}
+
+/** Frees a service from another recovery's rollback that won't go on: its record is lost, or its timer is far in the future. */
+async function withoutLostRollback(
+  store: RecoveryStore,
+  history: ServiceHistory,
+  ownId: string,
+  now: number,
+): Promise<ServiceHistory> {
+  const id = history.rollingBack?.recoveryId;
+  if (id === undefined || id === ownId) return history;
+  const other = await readRecovery(store, id);
+  const isRunning = other?.dueAt !== undefined && isRollingBack(other.phase) && other.dueAt <= now + MAX_POLL_DELAY;
+  return isRunning ? history : { ...history, rollingBack: undefined };
 }
 
 /** Returns the commit that stores a transition, unless its records have changed since they were read. */

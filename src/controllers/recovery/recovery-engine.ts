@@ -1,3 +1,4 @@
+import { parseRecord } from '../../core/object/parse-record.ts';
 import { SECOND } from '../../core/object/time-units.ts';
 import type { RunRef } from '../../core/recovery/ci-run.ts';
 import { parseDeploymentState } from '../../core/recovery/deployment-state.ts';
@@ -23,8 +24,9 @@ import { auditLog, INDEXES, KEYS, QUEUES } from './keys.ts';
 import { administerService, readHistory, retryByHand, rollBackByHand } from './manual.ts';
 import type { RecoveryOptions } from './options.ts';
 import { reconcile } from './reconcile.ts';
-import { parseRecord, scopeOf } from './records.ts';
+import { scopeOf } from './records.ts';
 import type { ListQuery, RecoveryApi } from './recovery-api.ts';
+import { resync } from './resync.ts';
 import type { EngineContext } from './step.ts';
 import { Transactions } from './transactions.ts';
 import { REQUEST_TIMEOUT, readDeployment } from './workloads.ts';
@@ -71,6 +73,7 @@ export class RecoveryEngine implements RecoveryApi, Runnable {
       try {
         await importManaState(this.#context);
         while ((await store.sweep()) && (await pause(clock, 0, signal)));
+        await resync(this.#context);
       } catch (error) {
         log.warn({ error: asError(error).message }, 'store maintenance failed; trying again later');
       }

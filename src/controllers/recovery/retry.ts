@@ -51,11 +51,14 @@ interface RunAccess {
 
 /** Reads the run and re-runs it if that is due. Returns the CI system's last response. */
 async function requestRerun(step: Step, phase: Waiting, { ci, run, lock }: RunAccess): Promise<RunRead | RerunOutcome> {
-  const { policy, metrics } = step.context;
+  const { policy, metrics, clock } = step.context;
   const read = await ci.readRun(run, step.signal);
+  const renewedAt = clock.now();
   if (!(await lock.renew())) return read;
   const intent = await step.commit((t) => applyRun(t, phase, read));
   if (intent === undefined) return read;
+  // If the process was frozen since the renewal, another replica may have sent the request.
+  if (clock.now() - renewedAt > policy.leaseDuration / 2) return read;
   // Not aborted by a shutdown: the request ends within seconds, and its response is worth the wait.
   const outcome = await ci.rerun(run, policy.rerunMode, new AbortController().signal);
   metrics.count('recovery_retry_outcomes_total', { outcome: outcome.kind });

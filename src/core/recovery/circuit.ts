@@ -1,4 +1,4 @@
-import { MINUTE } from '../object/time-units.ts';
+import { isWithin, MINUTE } from '../object/time-units.ts';
 
 /**
  * Stops rollbacks when many services fail at once, as they do when a registry or the network is down. Each sender has its own, so that
@@ -16,12 +16,12 @@ export const CIRCUIT_OPEN_FOR = 15 * MINUTE;
 export const CLOSED_CIRCUIT: Circuit = { rollbacks: [] };
 
 export function isOpen({ openUntil = 0 }: Circuit, now: number): boolean {
-  return now < openUntil;
+  return isWithin(CIRCUIT_OPEN_FOR, openUntil - CIRCUIT_OPEN_FOR, now);
 }
 
 /** Returns the circuit after another rollback has begun. */
 export function withRollback({ rollbacks }: Circuit, service: string, now: number): Circuit {
-  return { rollbacks: [...rollbacks.filter(({ at }) => now - at < WINDOW), { service, at: now }] };
+  return { rollbacks: [...rollbacks.filter(({ at }) => isWithin(WINDOW, at, now)), { service, at: now }] };
 }
 
 export function isOverloaded({ rollbacks }: Circuit, threshold: number): boolean {

@@ -35,7 +35,8 @@ export function decide(situation: Situation, { live, isHealthy }: Observation): 
 
   if (live === undefined) return { need: 'live' };
   const target = previousVersion(situation, 'unreadable' in live ? undefined : live);
-  if (target === undefined) return { reason: 'no_previous_version' };
+  if (target === undefined)
+    return { reason: 'no_previous_version', detail: 'unreadable' in live ? live.unreadable : undefined };
   if ('unreadable' in live) return { reason: 'live_unreadable', detail: live.unreadable };
   const { container } = live;
   if (container === undefined) return { reason: 'container_ambiguous' };

@@ -1,4 +1,5 @@
 import { asTime } from '../object/fields.ts';
+import { isWithin } from '../object/time-units.ts';
 import { RELEASE_ID } from '../release/names.ts';
 import { isOpen, isOverloaded, withRollback } from './circuit.ts';
 import type { Situation } from './evidence.ts';
@@ -68,7 +69,7 @@ const ROLLBACK_GUARDS: readonly Guard<PlannedRollback>[] = [
     reason: 'cooldown',
     when: AUTOMATIC,
     applies: ({ history: { lastRollback }, now, policy }, { plan }) =>
-      lastRollback?.from === plan.from.version && now - lastRollback.at < policy.cooldown,
+      lastRollback?.from === plan.from.version && isWithin(policy.cooldown, lastRollback.at, now),
   },
   {
     reason: 'mode_off',
@@ -152,10 +153,10 @@ function firstOutcome<Subject>(
 }
 
 /** Returns the version of a deployment that began after this one and replaces it. */
-export function newerDeployment({ history, recovery, report }: Situation): string | undefined {
+export function newerDeployment({ history, recovery, report, now }: Situation): string | undefined {
   return history.announced.find(
     ({ recoveryId, version, began, succeeded }) =>
-      recoveryId !== recovery.id && (version !== report.version || succeeded) && isAfter(began, recovery.began),
+      recoveryId !== recovery.id && (version !== report.version || succeeded) && isAfter(began, recovery.began, now),
   )?.version;
 }
 

@@ -76,6 +76,8 @@ export interface Recovery {
   retryCount: number;
   /** The newest attempt that was reported or requested. */
   attempt: number;
+  /** The newest attempt whose start is in the audit trail. */
+  auditedAttempt?: number;
   /** The first event of this deployment. */
   began: Position;
   /** The latest facts, newest first, and the first answer to each. */

@@ -1,4 +1,5 @@
 import { assertNever } from '../object/assert-never.ts';
+import { parseRecord } from '../object/parse-record.ts';
 import { DAY } from '../object/time-units.ts';
 import type { AdminAction, AuditRecord, ServiceRef, ServiceSummary } from './wire.ts';
 
@@ -63,11 +64,20 @@ export function emptyHistory(): ServiceHistory {
   };
 }
 
+/** Parses a stored history. A damaged one may have had a hold or known-bad versions, so it puts the service on hold. */
+export function parseHistory(text: string | undefined): ServiceHistory {
+  if (text === undefined) return emptyHistory();
+  const hold = 'its stored history was damaged; check the service, then run `convoy recovery release`';
+  return parseRecord<ServiceHistory>(text) ?? { ...emptyHistory(), hold };
+}
+
 /** Compares by the senders' times if both have one, else by run number, else by arrival. */
-export function isAfter(one: Position, other: Position): boolean {
+export function isAfter(one: Position, other: Position, now: number): boolean {
   for (const key of ['sentAt', 'runNumber'] as const) {
     const [a, b] = [one[key], other[key]];
-    if (a !== undefined && b !== undefined && a !== b) return a > b;
+    if (a === undefined || b === undefined || a === b) continue;
+    // Senders' times are capped at their receipt, so they don't compare after the clock was set back.
+    if (key !== 'sentAt' || Math.max(a, b) <= now) return a > b;
   }
   return one.arrival > other.arrival;
 }

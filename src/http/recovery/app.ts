@@ -100,6 +100,7 @@ function logged(error: unknown, { caller, routeOptions, ip }: FastifyRequest, lo
   const { status } = refusal.kind;
   const fields = { route: routeOptions.url, sender: caller?.sender.name, address: ip, reason: refusal.reason };
   if (status === 500) log.error({ ...fields, error: field(error, 'stack') }, 'request failed');
+  else if (caller && error instanceof StoreError) log.warn({ ...fields, error: error.message }, 'request refused');
   else if (caller && (status === 403 || status === 409)) log.warn(fields, 'request refused');
   else log.debug(fields, 'request refused');
   return refusal;

@@ -14,8 +14,6 @@ export class RedisStore implements RecoveryStore {
   readonly #connection: Connection;
   readonly #writer: Writer;
   readonly #clock: Clock | undefined;
-  /** The latest time that was returned. Redis remembers only the time of its last write. */
-  #latestTime = 0;
 
   constructor(connection: Connection, writer: Writer, clock: Clock | undefined) {
     this.#connection = connection;
@@ -30,7 +28,7 @@ export class RedisStore implements RecoveryStore {
 
   async read(keys: readonly string[]): Promise<Snapshot> {
     const [now, values] = await this.#run('read', {}, keys);
-    return { now: this.#observe(now), values: values.map((value) => (value ? decodeValue(value) : undefined)) };
+    return { now, values: values.map((value) => (value ? decodeValue(value) : undefined)) };
   }
 
   async commit(commit: Commit): Promise<CommitResult> {
@@ -46,8 +44,7 @@ export class RedisStore implements RecoveryStore {
   }
 
   async claim(queue: string, { limit, duration }: { limit: number; duration: number }): Promise<TimerLease[]> {
-    const [now, timers] = await this.#run('claim', { queue, limit, duration });
-    const claimedAt = this.#observe(now);
+    const [claimedAt, timers] = await this.#run('claim', { queue, limit, duration });
     return timers.map(([id, dueAt, fence]) => ({ queue, id: String(id), dueAt, claimedAt, fence, duration }));
   }
 
@@ -98,11 +95,6 @@ export class RedisStore implements RecoveryStore {
   }
 
   #encode(input: object): string {
-    return encodeInput({ ...input, now: this.#clock?.now(), notBefore: this.#latestTime });
-  }
-
-  #observe(now: number): number {
-    this.#latestTime = Math.max(this.#latestTime, now);
-    return this.#latestTime;
+    return encodeInput({ ...input, now: this.#clock?.now() });
   }
 }

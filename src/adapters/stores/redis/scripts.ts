@@ -5,7 +5,7 @@ export const SCHEMA_VERSION = '1';
 
 const PREFIX = `${KEY_PREFIX}store:`;
 
-/** A hash with the schema version, the time of the last write and the last fence. */
+/** A hash with the schema version and the last fence. */
 export const META_KEY = `${PREFIX}meta`;
 
 const COMMON = `
@@ -17,8 +17,7 @@ local INDEXES = '${PREFIX}indexes'
 
 local time = call('TIME')
 local microseconds = time[1] * 1000000 + time[2]
-local lastWrite = tonumber(call('HGET', META, 'time')) or 0
-local now = math.max(input.now or math.floor(microseconds / 1000), input.notBefore, lastWrite)
+local now = input.now or math.floor(microseconds / 1000)
 
 -- Lua would round large numbers, or print them with an exponent.
 local function integer(number) return string.format('%d', number) end
@@ -50,7 +49,7 @@ end
 local function get(key) return call('MGET', key)[1] end
 
 -- Redis checks its memory limit only at the first write of a script, and only if that command can add data.
-local function beginWrites() call('HSET', META, 'schema', '${SCHEMA_VERSION}', 'time', integer(now)) end
+local function beginWrites() call('HSET', META, 'schema', '${SCHEMA_VERSION}') end
 
 local function holds(lease) return tonumber(call('HGET', '${PREFIX}fences:' .. lease.queue, lease.id)) == lease.fence end
 
@@ -119,6 +118,9 @@ return 'committed'`;
 
 const claim = `
 local queue = queueKeys(input.queue)
+for _, id in ipairs(call('ZRANGEBYSCORE', queue.leased, now + input.duration + 1, '+inf')) do
+  markLeased(queue, id, input.duration)
+end
 local expired = call('ZRANGEBYSCORE', queue.leased, '-inf', now)
 if #expired == 0 and call('ZCOUNT', queue.waiting, '-inf', now) == 0 then return { now, {} } end
 -- Counting from the time keeps fences growing even if Redis has lost its data.

@@ -22,8 +22,6 @@ export function applyCommit(sql: Statements, commit: Commit, now: number): Commi
   for (const timer of timers) writeTimer(sql, timer);
   for (const entry of logs) appendEntry(sql, entry, now);
   for (const entry of indexes) writeMember(sql, entry, now);
-  // A commit that only renews a lease doesn't touch the disk.
-  if (writes.length + timers.length + logs.length + indexes.length > 0) sql.setLastWrite.run(now);
   return 'committed';
 }
 

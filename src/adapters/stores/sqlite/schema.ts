@@ -5,8 +5,8 @@ export const SCHEMA_VERSION = 1;
 
 /** Times are ms since 1970. */
 export const SCHEMA = `
-  CREATE TABLE meta (last_write_at INTEGER NOT NULL, max_fence INTEGER NOT NULL) STRICT;
-  INSERT INTO meta VALUES (0, 0);
+  CREATE TABLE meta (max_fence INTEGER NOT NULL) STRICT;
+  INSERT INTO meta VALUES (0);
 
   CREATE TABLE keys (key TEXT PRIMARY KEY, expires_at INTEGER NOT NULL, value TEXT NOT NULL) STRICT;
   CREATE INDEX keys_by_expiry ON keys (expires_at);
@@ -44,7 +44,6 @@ export function prepareStatements(database: DatabaseSync) {
     sql(`DELETE FROM ${table} WHERE (${key}) IN (SELECT ${key} FROM ${table} WHERE expires_at <= ? LIMIT ?)`);
   return {
     getMeta: sql('SELECT * FROM meta'),
-    setLastWrite: sql('UPDATE meta SET last_write_at = ?'),
     setMaxFence: sql('UPDATE meta SET max_fence = ?'),
 
     getKey: sql('SELECT value FROM keys WHERE key = ? AND expires_at > ?'),
@@ -70,6 +69,7 @@ export function prepareStatements(database: DatabaseSync) {
 
     getLease: sql('SELECT 1 FROM leases WHERE queue = ? AND id = ? AND fence = ?'),
     setLease: sql('REPLACE INTO leases VALUES (?, ?, ?, ?)'),
+    shortenLeases: sql('UPDATE leases SET expires_at = :until WHERE queue = :queue AND expires_at > :until'),
     deleteLease: sql('DELETE FROM leases WHERE queue = ? AND id = ?'),
 
     deleteExpiredLog: sql('DELETE FROM logs WHERE name = ? AND expires_at <= ?'),

@@ -25,7 +25,6 @@ export class SqliteStore implements RecoveryStore {
   readonly #clock: Clock;
   readonly #sql: Statements;
   readonly #writes: GroupCommit;
-  #latestTime: number;
   #fence: number;
   #maxFence: number;
 
@@ -34,9 +33,7 @@ export class SqliteStore implements RecoveryStore {
     this.#clock = clock;
     this.#sql = prepareStatements(database);
     this.#writes = new GroupCommit(database);
-    const meta = this.#sql.getMeta.get();
-    this.#latestTime = Number(meta?.['last_write_at']);
-    this.#maxFence = Number(meta?.['max_fence']);
+    this.#maxFence = Number(this.#sql.getMeta.get()?.['max_fence']);
     this.#fence = this.#maxFence;
   }
 
@@ -50,6 +47,7 @@ export class SqliteStore implements RecoveryStore {
 
   claim(queue: string, { limit, duration }: { limit: number; duration: number }): Promise<TimerLease[]> {
     return this.#run((sql, now) => {
+      sql.shortenLeases.run({ queue, until: now + Math.ceil(duration) });
       const leases = sql.claimable.all({ queue, now, limit }).map((row) => ({
         queue,
         id: String(row['id']),
@@ -124,10 +122,8 @@ export class SqliteStore implements RecoveryStore {
     return ++this.#fence;
   }
 
-  /** Returns the store's time. After the clock was set back, it stands still until the clock has caught up. */
   #now(): number {
-    this.#latestTime = Math.max(this.#latestTime, Math.floor(this.#clock.now()));
-    return this.#latestTime;
+    return Math.floor(this.#clock.now());
   }
 
   /** Runs an operation at once. It sees only durable data, because no transaction stays open between two calls. */

@@ -1,10 +1,12 @@
 import type { JsonMap } from '../../object/fields.ts';
+import { isWithin } from '../../object/time-units.ts';
 import { isStale } from '../decide.ts';
 import { messageOf } from '../reasons.ts';
 import { isRollingBack } from '../recovery.ts';
 import { EVENT_STATUSES, factOf, runIdOf } from '../report.ts';
 import { announce, clearFailures, isAfter, type Position } from '../service-history.ts';
 import { acceptFailure, ignoreFailure } from './failure.ts';
+import { auditRerun } from './retry.ts';
 import type { Transition } from './transition.ts';
 
 /** Characters of merged metadata; beyond them only the newest event's is kept. */
@@ -19,13 +21,14 @@ export function isDuplicate({ report, recovery, policy, now }: Transition): bool
     report.status === 'failed' &&
     recovery.phase.name !== 'Done' &&
     [recovery.report, recovery.queued].some((one) => one && factOf(one) === fact);
-  return isOpen || now - seen.at < policy.duplicateWindow;
+  return isOpen || isWithin(policy.duplicateWindow, seen.at, now);
 }
 
 /** Applies a new event. Afterwards the recovery holds the answer to it. */
 export function acceptEvent(t: Transition, metadata: JsonMap): void {
   const { report, recovery } = t;
   const isFailure = report.status === 'failed' && report.failureType !== undefined;
+  auditReportedRerun(t);
   t.audit('deployment_received', { status: report.status, failure_type: report.failureType ?? null });
   const deployment_id = report.deploymentId;
   t.answer(
@@ -50,9 +53,16 @@ export function acceptEvent(t: Transition, metadata: JsonMap): void {
   }
 }
 
-function isOutOfOrder({ report, recovery, history }: Transition, position: Position): boolean {
+/** A re-run may report although the response to its request was never stored. */
+function auditReportedRerun(t: Transition): void {
+  const { phase, report: failed } = t.recovery;
+  if (phase.name === 'RetryWaiting' && phase.isSent && t.report.attempt > failed.attempt)
+    auditRerun(t, (phase.attempt ?? failed.attempt) + 1);
+}
+
+function isOutOfOrder({ report, recovery, history, now }: Transition, position: Position): boolean {
   if (report.attempt < recovery.attempt) return true;
-  return history.announced.some(({ succeeded }) => succeeded !== undefined && isAfter(succeeded, position));
+  return history.announced.some(({ succeeded }) => succeeded !== undefined && isAfter(succeeded, position, now));
 }
 
 /** Returns whether the recovery is working on a failure, which only another failure or a success may interrupt. */

@@ -83,7 +83,10 @@ export function applyRerun(t: Transition, intent: Waiting, outcome: RerunOutcome
   else waitForCi(t, phase, outcome);
 }
 
+/** Audits the start of an attempt once, whichever shows it first: the CI system's response, a read of the run, or an event. */
 export function auditRerun(t: Transition, attempt: number): void {
+  if (attempt <= (t.recovery.auditedAttempt ?? 0)) return;
+  t.recovery.auditedAttempt = attempt;
   const { runId } = t.report;
   t.audit('retry_issued', {
     workflow_run_id: runId,

@@ -77,6 +77,8 @@ export function applyPatched(t: Transition, plan: RollbackPlan, patched: Workloa
 function awaitRollout(t: Transition, plan: RollbackPlan, workload: Workload): void {
   const { now, policy } = t;
   t.history.lastRollback = { from: plan.from.version, to: plan.to.version, at: now };
+  // Even if the clock was set back, this rollback is newer than the last success.
+  t.history.settledAt = Math.min(t.history.settledAt, now);
   const deadline = Math.min(now + rolloutLimit(workload), now + policy.maxRecoveryAge);
   t.enter(
     { name: 'WaitingRollout', plan, rollout: { since: now, deadline } },

@@ -93,12 +93,11 @@ export function keysContract(setUp: SetUp): void {
     await expect(store.commit(CHANGES)).rejects.toThrow(StoreError);
   });
 
-  it("the store's time doesn't follow a clock that is set back, even after a restart", async () => {
+  it("the store's time follows a clock that is set back, also after a restart", async () => {
     const { store, start, advance, reopen } = await setUp();
-    await store.read([]);
-    await advance(-HOUR);
-    expect((await store.read([])).now).toBe(start);
     await store.commit(CHANGES);
-    expect((await (await reopen()).read([])).now).toBe(start);
+    await advance(-HOUR);
+    expect((await store.read([])).now).toBe(start - HOUR);
+    expect((await (await reopen()).read([])).now).toBe(start - HOUR);
   });
 }

@@ -4,6 +4,15 @@ import { drainTimers, fillTimers } from '../../timer-load.ts';
 import { CHANGES, CLAIM, countChanges, leaseTimer, type SetUp, timer } from './harness.ts';
 
 export function timersContract(setUp: SetUp): void {
+  it('a lease lasts no longer because the clock is set back', async () => {
+    const { store, advance } = await setUp();
+    await leaseTimer(store);
+    await advance(-100 * CLAIM.duration);
+    expect(await store.claim('q', CLAIM)).toEqual([]);
+    await advance(CLAIM.duration);
+    expect(await store.claim('q', CLAIM)).toHaveLength(1);
+  });
+
   it('due timers of one queue are claimed earliest first, then by id, up to the limit', async () => {
     const { store } = await setUp();
     await store.commit(CHANGES);
