@@ -1,4 +1,3 @@
-import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -13,8 +12,8 @@ import { Informer } from '../../src/runtime/informer.ts';
 import { type Sandbox, startSandbox } from '../../src/sandbox/start-sandbox.ts';
 import { at, until } from '../../src/testing/contracts/cluster/law.ts';
 import { defineOwnKinds } from '../../src/testing/contracts/own-kinds.contract.ts';
-import { type Exchange, startHttpServer, type TestHttpServer } from '../../src/testing/http-server/http-server.ts';
 import { connect } from './contract-target.ts';
+import { type GitServer, startGitServer } from './git-server.ts';
 import { type RunningOperator, startOperator } from './running-operator.ts';
 
 const SHOP = { type: RELEASES, namespace: 'default', name: 'shop' };
@@ -26,43 +25,17 @@ const states: unknown[] = [];
 let sandbox: Sandbox;
 let cluster: Cluster;
 let operator: RunningOperator;
-let server: TestHttpServer;
+let server: GitServer;
 let releases: Informer;
 let watching: Promise<void>;
 
-function git(command: string, input = ''): Buffer {
-  return execFileSync('git', command.split(' '), {
-    cwd: folder,
-    input,
-    env: { ...process.env, GIT_PROTOCOL: 'version=2' },
-  });
-}
-
-function serveGit({ method, body, text, write, end }: Exchange): void {
-  if (method === 'GET') {
-    text(200, String(git('upload-pack --advertise-refs .')), {
-      'content-type': 'application/x-git-upload-pack-advertisement',
-    });
-  } else {
-    write(git('upload-pack --stateless-rpc .', body));
-    end();
-  }
-}
-
 /** Returns the revision of a new commit. */
 function commit(text: string): string {
-  writeFileSync(
-    join(folder, 'a.yaml'),
-    `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\ndata: {text: ${text}}\n`,
-  );
-  git('add a.yaml');
-  git('-c user.name=a -c user.email=a@example.com commit --allow-empty -m change');
-  return `main@sha1:${String(git('rev-parse HEAD')).trim()}`;
+  return server.commit({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' }, data: { text } });
 }
 
 beforeAll(async () => {
-  git('init -b main');
-  server = await startHttpServer({ protocol: 'plain', handle: serveGit });
+  server = await startGitServer(folder);
   sandbox = await startSandbox({ clock: nodeClock, token: 'token-of-the-test' });
   writeFileSync(join(folder, 'kubeconfig'), sandbox.kubeconfig);
   cluster = await connect({ kubeconfig: join(folder, 'kubeconfig') });

@@ -1,0 +1,185 @@
+import { randomInt } from 'node:crypto';
+import { expect, it, vi } from 'vitest';
+import { nodeClock } from '../../src/apps/node-clock.ts';
+import { MINUTE, SECOND } from '../../src/core/object/time-units.ts';
+import { RUN, STORES } from '../recovery/world.ts';
+import { Pipeline } from './pipeline.ts';
+import type { Point } from './proxy.ts';
+import type { Replica } from './replica.ts';
+import { PATIENT, SECRET, startTestbed, type Testbed } from './testbed.ts';
+
+/** For each store. CONVOY_KILLS sets the total. */
+const KILLS = Math.ceil(Number(process.env['CONVOY_KILLS'] ?? 50) / STORES.length);
+const SERVICES = 20;
+const MAX_RETRIES = 2;
+
+type KillPoint = Point | 'random';
+const POINTS: readonly KillPoint[] = [
+  'before event',
+  'after event',
+  'after get run',
+  'before rerun',
+  'after rerun',
+  'after get Deployment',
+  'after list ReplicaSets',
+  'before patch',
+  'after patch',
+  'after list pods',
+  'before notification',
+  'after notification',
+  'random',
+  'random',
+  'random',
+];
+
+const FAILURE = ['deployment_received', 'failure_detected'];
+const RETRY = [...FAILURE, 'retry_initiated', 'retry_issued'];
+const ROLLBACK = ['rollback_initiated', 'health_check_started', 'health_check_passed', 'rollback_completed'];
+/** Left out of comparisons: how often they occur depends on timing or on the previous run. */
+const INCIDENTAL = ['state_saved', 'duplicate_ignored', 'retry_waiting', 'hold_released'];
+
+/** The failure type of each attempt of a run (empty: success), and what convoy must do about it. */
+const SCENARIOS = [
+  {
+    attempts: ['deployment_failure', 'deployment_failure', 'deployment_failure'],
+    trail: [...RETRY, ...RETRY, ...FAILURE, ...ROLLBACK, 'known_bad_added', 'hold_set'],
+    notifications: ['rolledBack'],
+  },
+  {
+    attempts: ['deployment_failure', ''],
+    trail: [...RETRY, 'deployment_received'],
+    notifications: ['deployed', 'recovered'],
+  },
+  {
+    attempts: ['health_check_failure'],
+    trail: [...FAILURE, ...ROLLBACK, 'known_bad_added', 'hold_set'],
+    notifications: ['rolledBack'],
+  },
+  {
+    attempts: ['network_failure', 'network_failure', 'network_failure'],
+    trail: [...RETRY, ...RETRY, ...FAILURE, 'manual_intervention_required', 'alert_sent'],
+    notifications: ['failed'],
+  },
+];
+
+interface Run {
+  /** Also the version that it deploys. */
+  readonly id: string;
+  readonly pipeline: Pipeline;
+  readonly scenario: (typeof SCENARIOS)[number];
+}
+
+/** Kills the first replica that reaches one of the points, and starts it again. Returns the point. */
+async function killOnce(bed: Testbed, points: readonly KillPoint[]): Promise<KillPoint> {
+  const killed = Promise.withResolvers<readonly [KillPoint, Replica]>();
+  const isRandom = points[0] === 'random';
+  bed.intercept = async (point, replica) => {
+    if (!isRandom && !points.includes(point)) return 'pass';
+    bed.intercept = async () => 'pass';
+    const stopped = isRandom ? nodeClock.sleep(randomInt(SECOND)).then(() => replica.stop()) : replica.stop();
+    killed.resolve(stopped.then(() => [isRandom ? 'random' : point, replica]));
+    return isRandom ? 'pass' : stopped.then(() => 'cut');
+  };
+  const [point, replica] = await killed.promise;
+  await replica.start();
+  return point;
+}
+
+/** Kills at every point before it repeats one. */
+async function killRepeatedly(bed: Testbed, kills: KillPoint[]): Promise<void> {
+  const left: KillPoint[] = [];
+  while (kills.length < KILLS) {
+    if (left.length === 0) left.push(...POINTS);
+    const point = await killOnce(bed, left);
+    kills.push(...left.splice(left.indexOf(point), 1));
+  }
+}
+
+/** Runs the attempts as convoy asks for them. Runs differ in what identifies their events: the attempt, a delivery id, or nothing. */
+async function execute({ github }: Testbed, { id, pipeline, scenario }: Run): Promise<void> {
+  const run = { ...RUN, id };
+  const identity = Number(id) % 3;
+  github.addRun({ ...run, conclusion: null });
+  await pipeline.deploy(id);
+  for (const [index, failure_type] of scenario.attempts.entries()) {
+    const attempt = index + 1;
+    await expect.poll(() => github.run(run).attempt, PATIENT).toBe(attempt);
+    const metadata = { workflow_run_id: id, ...(identity === 0 && { run_attempt: attempt }) };
+    const headers = identity === 1 ? { 'idempotency-key': `${id}-${attempt}` } : {};
+    await pipeline.report(failure_type ? 'failed' : 'success', id, { failure_type, metadata }, headers);
+    github.complete(run, failure_type ? 'failure' : 'success');
+  }
+  await pipeline.untilNotified(id);
+}
+
+/** Goes through the scenarios until the kills have ended, and returns the runs. */
+async function keepDeploying(bed: Testbed, service: number, isOver: () => boolean): Promise<readonly Run[]> {
+  const pipeline = new Pipeline(bed, `app-${service}`);
+  const runs: Run[] = [];
+  let good = 'v1';
+  while (!isOver()) {
+    const scenario = SCENARIOS[(service + runs.length) % SCENARIOS.length]!;
+    const run = { id: String((runs.length + 1) * SERVICES + service), pipeline, scenario };
+    runs.push(run);
+    await execute(bed, run);
+    if (scenario.notifications.includes('rolledBack')) expect(await pipeline.tag()).toBe(good);
+    if (scenario.notifications.includes('deployed')) good = run.id;
+    await pipeline.untilVerified(good);
+  }
+  return runs;
+}
+
+async function expectEffectsOnce(bed: Testbed, { id, pipeline, scenario }: Run): Promise<void> {
+  expect({
+    id,
+    reruns: bed.statuses('rerun', `/runs/${id}/`),
+    trail: (await pipeline.trail(id)).filter((action) => !INCIDENTAL.includes(action)),
+    notifications: pipeline
+      .notifications(id)
+      .map(({ type }) => type)
+      .sort(),
+  }).toEqual({
+    id,
+    reruns: scenario.attempts.slice(1).map(() => 201),
+    trail: scenario.trail,
+    notifications: scenario.notifications,
+  });
+}
+
+async function expectIdle(bed: Testbed): Promise<void> {
+  const gauges = (await bed.request('/metrics')).text.match(/^recovery_(in_flight|outbox_pending)\b.*/gm);
+  expect(gauges?.filter((line) => !line.endsWith(' 0'))).toEqual([]);
+}
+
+it.each(STORES)(
+  `on %s, ${KILLS} kills lose and double nothing, and leak no secret`,
+  { timeout: 5 * MINUTE + KILLS * 20 * SECOND },
+  async (store) => {
+    const bed = await startTestbed(store);
+    const env = { MAX_RETRIES: String(MAX_RETRIES), RETRY_UNHEALTHY: 'false' };
+    await bed.addReplica({ env });
+    if (store === 'redis') await bed.addReplica({ env });
+    await Promise.all(Array.from({ length: SERVICES }, (_, n) => new Pipeline(bed, `app-${n}`).release('v1')));
+    const kills: KillPoint[] = [];
+    const services = Array.from({ length: SERVICES }, (_, n) => keepDeploying(bed, n, () => kills.length >= KILLS));
+    const [, ...results] = await Promise.all([killRepeatedly(bed, kills), ...services]);
+    await vi.waitFor(() => expectIdle(bed), PATIENT);
+
+    const runs = results.flat();
+    for (const run of runs) await expectEffectsOnce(bed, run);
+    const rollbacks = runs.filter(({ scenario }) => scenario.notifications.includes('rolledBack')).length;
+    expect(bed.statuses('patch').filter((status) => status === 200)).toHaveLength(rollbacks);
+
+    for (const path of ['/', '/config', '/health', '/recoveries']) expect((await bed.request(path)).status).toBe(200);
+    const texts = [
+      ...bed.replicas.flatMap(({ output }) => output),
+      ...bed.calls.map(({ response }) => response),
+      JSON.stringify([...bed.notifications]),
+    ];
+    expect(texts.filter((text) => text.includes(SECRET))).toEqual([]);
+    if (process.env['CONVOY_KILLS']) {
+      const byPoint = Object.fromEntries(POINTS.map((point) => [point, kills.filter((one) => one === point).length]));
+      console.log({ store, runs: runs.length, reruns: bed.statuses('rerun').length, rollbacks, ...byPoint });
+    }
+  },
+);
