@@ -78,11 +78,25 @@ function inNamespace(object: KubernetesObject, namespace: string): KubernetesObj
   return namespace === '' ? object : { ...object, metadata: { namespace, ...asMap(object['metadata']) } };
 }
 
-/** The flags that the container of the printed Deployment is started with. */
-function operatorArguments(objects: readonly KubernetesObject[]): readonly string[] {
+/** Returns the arguments and the environment of the container of the printed Deployment. */
+export function operatorCommand(objects: readonly KubernetesObject[]) {
   const deployment = objects.find(({ kind }) => kind === 'Deployment');
   const [container] = asList(field(field(field(deployment?.['spec'], 'template'), 'spec'), 'containers'));
-  return asList(field(container, 'args')).map(asString);
+  const variables = asList(field(container, 'env')).map(asMap);
+  return {
+    args: asList(field(container, 'args')).map(asString),
+    env: Object.fromEntries(variables.map(({ name, value }) => [asString(name), asString(value)])),
+  };
+}
+
+/** Returns a token of the operator's ServiceAccount. */
+export async function operatorToken(admin: Cluster): Promise<string> {
+  const request = await admin.raw('POST', '/api/v1/namespaces/convoy-system/serviceaccounts/convoy/token', {
+    apiVersion: 'authentication.k8s.io/v1',
+    kind: 'TokenRequest',
+    spec: { expirationSeconds: 7200 },
+  });
+  return asString(field(field(request, 'status'), 'token'));
 }
 
 /** Starts a control plane, installs convoy as `convoy install` prints it, and runs its operator as its ServiceAccount. */
@@ -111,20 +125,14 @@ export async function installConvoy(choice: InstallChoice = {}): Promise<Install
   }
 
   const access = join(folder, 'kubeconfig');
-  const token = await admin.raw('POST', '/api/v1/namespaces/convoy-system/serviceaccounts/convoy/token', {
-    apiVersion: 'authentication.k8s.io/v1',
-    kind: 'TokenRequest',
-    spec: { expirationSeconds: 7200 },
-  });
-  writeFileSync(access, kubeconfig({ ...plane, token: asString(field(field(token, 'status'), 'token')) }), {
-    mode: 0o600,
-  });
+  writeFileSync(access, kubeconfig({ ...plane, token: await operatorToken(admin) }), { mode: 0o600 });
+  const { args } = operatorCommand(objects);
   const start = async (): Promise<void> => {
     const words = [
-      ...operatorArguments(objects),
+      ...args,
       // What differs from a pod: its ports and its volumes.
       `--health-bind-address=:${health}`,
-      ...(operatorArguments(objects).includes('--no-aggregated-api') ? [] : [`--aggregated-api-bind-address=:${api}`]),
+      ...(args.includes('--no-aggregated-api') ? [] : [`--aggregated-api-bind-address=:${api}`]),
       `--cache-dir=${join(folder, 'cache')}`,
       ...(choice.operator ?? []),
     ];

@@ -69,6 +69,12 @@ interface Run {
   readonly scenario: (typeof SCENARIOS)[number];
 }
 
+interface Service {
+  readonly index: number;
+  readonly pipeline: Pipeline;
+  readonly runs: Run[];
+}
+
 /** Kills the first replica that reaches one of the points, and starts it again. Returns the point. */
 async function killOnce(bed: Testbed, points: readonly KillPoint[]): Promise<KillPoint> {
   const killed = Promise.withResolvers<readonly [KillPoint, Replica]>();
@@ -85,14 +91,9 @@ async function killOnce(bed: Testbed, points: readonly KillPoint[]): Promise<Kil
   return point;
 }
 
-/** Kills at every point before it repeats one. */
-async function killRepeatedly(bed: Testbed, kills: KillPoint[]): Promise<void> {
-  const left: KillPoint[] = [];
-  while (kills.length < KILLS) {
-    if (left.length === 0) left.push(...POINTS);
-    const point = await killOnce(bed, left);
-    kills.push(...left.splice(left.indexOf(point), 1));
-  }
+/** Kills at each point, in the order in which replicas reach them. */
+async function killAtEach(bed: Testbed, left: KillPoint[]): Promise<void> {
+  while (left.length > 0) left.splice(left.indexOf(await killOnce(bed, left)), 1);
 }
 
 /** Runs the attempts as convoy asks for them. Runs differ in what identifies their events: the attempt, a delivery id, or nothing. */
@@ -112,21 +113,27 @@ async function execute({ github }: Testbed, { id, pipeline, scenario }: Run): Pr
   await pipeline.untilNotified(id);
 }
 
-/** Goes through the scenarios until the kills have ended, and returns the runs. */
-async function keepDeploying(bed: Testbed, service: number, isOver: () => boolean): Promise<readonly Run[]> {
-  const pipeline = new Pipeline(bed, `app-${service}`);
-  const runs: Run[] = [];
-  let good = 'v1';
+/** Goes through the scenarios until the kills have ended. */
+async function keepDeploying(bed: Testbed, service: Service, isOver: () => boolean): Promise<void> {
+  const { index, pipeline, runs } = service;
   while (!isOver()) {
-    const scenario = SCENARIOS[(service + runs.length) % SCENARIOS.length]!;
-    const run = { id: String((runs.length + 1) * SERVICES + service), pipeline, scenario };
+    const scenario = SCENARIOS[(index + runs.length) % SCENARIOS.length]!;
+    const run = { id: String((runs.length + 1) * SERVICES + index), pipeline, scenario };
     runs.push(run);
     await execute(bed, run);
+    const good = runs.findLast((one) => one.scenario.notifications.includes('deployed'))?.id ?? 'v1';
     if (scenario.notifications.includes('rolledBack')) expect(await pipeline.tag()).toBe(good);
-    if (scenario.notifications.includes('deployed')) good = run.id;
     await pipeline.untilVerified(good);
   }
-  return runs;
+}
+
+/** Deploys while it kills, and lets every run end: on a slow machine, endless kills would starve some. */
+async function runRound(bed: Testbed, services: readonly Service[], points: readonly KillPoint[]): Promise<void> {
+  const left = [...points];
+  await Promise.all([
+    killAtEach(bed, left),
+    ...services.map((one) => keepDeploying(bed, one, () => left.length === 0)),
+  ]);
 }
 
 async function expectEffectsOnce(bed: Testbed, { id, pipeline, scenario }: Run): Promise<void> {
@@ -159,13 +166,15 @@ it.each(STORES)(
     const env = { MAX_RETRIES: String(MAX_RETRIES), RETRY_UNHEALTHY: 'false' };
     await bed.addReplica({ env });
     if (store === 'redis') await bed.addReplica({ env });
-    await Promise.all(Array.from({ length: SERVICES }, (_, n) => new Pipeline(bed, `app-${n}`).release('v1')));
-    const kills: KillPoint[] = [];
-    const services = Array.from({ length: SERVICES }, (_, n) => keepDeploying(bed, n, () => kills.length >= KILLS));
-    const [, ...results] = await Promise.all([killRepeatedly(bed, kills), ...services]);
+    const services = Array.from(
+      { length: SERVICES },
+      (_, index): Service => ({ index, pipeline: new Pipeline(bed, `app-${index}`), runs: [] }),
+    );
+    await Promise.all(services.map(({ pipeline }) => pipeline.release('v1')));
+    for (let left = KILLS; left > 0; left -= POINTS.length) await runRound(bed, services, POINTS.slice(0, left));
     await vi.waitFor(() => expectIdle(bed), PATIENT);
 
-    const runs = results.flat();
+    const runs = services.flatMap((service) => service.runs);
     for (const run of runs) await expectEffectsOnce(bed, run);
     const rollbacks = runs.filter(({ scenario }) => scenario.notifications.includes('rolledBack')).length;
     expect(bed.statuses('patch').filter((status) => status === 200)).toHaveLength(rollbacks);
@@ -178,8 +187,7 @@ it.each(STORES)(
     ];
     expect(texts.filter((text) => text.includes(SECRET))).toEqual([]);
     if (process.env['CONVOY_KILLS']) {
-      const byPoint = Object.fromEntries(POINTS.map((point) => [point, kills.filter((one) => one === point).length]));
-      console.log({ store, runs: runs.length, reruns: bed.statuses('rerun').length, rollbacks, ...byPoint });
+      console.log({ store, runs: runs.length, reruns: bed.statuses('rerun').length, rollbacks });
     }
   },
 );

@@ -1,12 +1,17 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { applyObjects } from '../../src/apps/demo/apply-objects.ts';
+import { nodeClock } from '../../src/apps/node-clock.ts';
+import { catalogue } from '../../src/catalogue/index.ts';
+import { ruleSetObjects } from '../../src/catalogue/rule-set-objects.ts';
 import { API_VERSION, RELEASES } from '../../src/core/api/index.ts';
 import { kubeconfig } from '../../src/sandbox/kubeconfig.ts';
 import { defineOwnKinds } from '../../src/testing/contracts/own-kinds.contract.ts';
 import { connect } from '../integration/contract-target.ts';
 import { startGitServer } from '../integration/git-server.ts';
 import { webDeployment } from '../recovery/web-deployment.ts';
+import { NEVER } from '../recovery/world.ts';
 import { Pipeline } from './pipeline.ts';
 import { PATIENT, startTestbed, type Testbed } from './testbed.ts';
 
@@ -48,7 +53,9 @@ async function startWithReleases(bed: Testbed): Promise<void> {
   const path = join(bed.folder, 'direct');
   writeFileSync(path, kubeconfig(bed.cluster.access));
   const client = await connect({ kubeconfig: path });
-  await defineOwnKinds(client).finally(() => client.close());
+  onTestFinished(() => client.close());
+  await defineOwnKinds(client);
+  await applyObjects(client, nodeClock, ruleSetObjects(catalogue()), NEVER);
   const flags = ['--cluster-admin', '--no-aggregated-api', '--health-bind-address=127.0.0.1:0'];
   await bed.addReplica({
     args: ['operator', '--controllers=release,observer,recovery', `--cache-dir=${bed.folder}/cache`, ...flags],
@@ -66,7 +73,7 @@ it('a push syncs a Release, its failure is notified, and its Deployment is not r
   const spec = {
     source: { git: { url, ref: { branch: 'main' } } },
     syncPolicy: { interval: '1h' },
-    healthAssessment: {},
+    healthAssessment: { globalRuleSetSelector: {}, failFast: true },
   };
   git.commit(webDeployment('v1'));
   await bed.cluster.admin.create(
