@@ -78,6 +78,13 @@ describe('a lying CI job', () => {
     }
   });
 
+  it("cannot hide another's deployment by reusing its id", async () => {
+    const { get, report } = await serve({ senders });
+    await report(FAILURE, SHOP);
+    await report({ ...EVENT, namespace: 'bank' }, ALL);
+    expect((await get('/deployment/d1', SHOP)).body).toMatchObject({ namespace: 'shop', retry_count: 1 });
+  });
+
   it.each([
     ['acme/shop', SHOP],
     ['acme/web', ALL],

@@ -4,6 +4,9 @@ import { DAY, MINUTE, SECOND } from '../../src/core/object/time-units.ts';
 import { type RecoveryStore, StoreError } from '../../src/ports/recovery-store.ts';
 import { eventOf, IN_RUN, ORIGIN, RUN, STORES, startAtV2, startWorld, type World } from './world.ts';
 
+/** More than a retry and a rollback need, so that the last case has no crash. */
+const MAX_COMMITS = 16;
+
 /** Returns a store whose calls go through `around`. */
 function intercepted(
   store: RecoveryStore,
@@ -17,8 +20,8 @@ function intercepted(
   });
 }
 
-/** Runs a retry and a rollback. The engine dies just before or after a commit, and another takes over. Returns whether it died. */
-async function recoverWithCrash(world: World, fatalCommit: number, moment: string): Promise<boolean> {
+/** Runs a retry and a rollback. The engine dies just before or after a commit, and another takes over. Returns the first one's commits. */
+async function recoverWithCrash(world: World, fatalCommit: number, moment: string): Promise<number> {
   let commits = 0;
   const store = intercepted(world.store, async (method, call) => {
     if (commits >= fatalCommit) throw new StoreError('dead');
@@ -34,34 +37,25 @@ async function recoverWithCrash(world: World, fatalCommit: number, moment: strin
     world.github.complete(RUN, 'failure');
     await world.pass(2 * MINUTE, 10 * SECOND);
   }
-  return commits >= fatalCommit;
+  return commits;
 }
 
 describe.each(STORES)('on %s', (store) => {
-  it.each(['before', 'after'])(
-    'a crash %s any commit loses and doubles nothing',
-    { timeout: 180_000 },
-    async (moment) => {
-      let commit = 0;
-      for (let hasCrashed = true; hasCrashed; ) {
-        commit += 1;
-        const world = await startAtV2({ maxRetries: 1, stayWindow: 0 }, {}, store);
-        hasCrashed = await recoverWithCrash(world, commit, moment);
-        const trail = await world.trail('v2');
-        const counts = ['failure_detected', 'retry_issued', 'rollback_completed'].map(
-          (one) => trail.filter((action) => action === one).length,
-        );
-        expect({ commit, counts, reruns: world.rerunRequests, patches: world.cluster.writes.length }).toEqual({
-          commit,
-          counts: [2, 1, 1],
-          reruns: 1,
-          patches: 1,
-        });
-        expect(await world.notices()).toMatchObject([{ type: 'rolledBack' }]);
-      }
-      expect(commit).toBeGreaterThan(10);
-    },
+  const crashes = ['before', 'after'].flatMap((moment) =>
+    Array.from({ length: MAX_COMMITS }, (_, index) => [moment, index + 1] as const),
   );
+
+  it.each(crashes)('a crash %s commit %i loses and doubles nothing', async (moment, commit) => {
+    const world = await startAtV2({ maxRetries: 1, stayWindow: 0 }, {}, store);
+    const commits = await recoverWithCrash(world, commit, moment);
+    expect(commits, 'raise MAX_COMMITS').toBeLessThan(MAX_COMMITS);
+    const trail = await world.trail('v2');
+    const counts = ['failure_detected', 'retry_issued', 'rollback_completed'].map(
+      (one) => trail.filter((action) => action === one).length,
+    );
+    expect([counts, world.rerunRequests, world.cluster.writes.length]).toEqual([[2, 1, 1], 1, 1]);
+    expect(await world.notices()).toMatchObject([{ type: 'rolledBack' }]);
+  });
 
   it('a replica that wakes up after its lease has expired cannot patch, even if the failed version is back', async () => {
     const world = await startAtV2({}, {}, store);

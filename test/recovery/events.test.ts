@@ -185,3 +185,46 @@ describe('the order of events', () => {
     expect([(await answer).status, await world.status('v2')]).toEqual(['accepted', 'rolled_back']);
   });
 });
+
+describe('a broken version is not left running in silence', () => {
+  it('if a newer run fails to build', async () => {
+    const world = await startAtV2();
+    await world.report('in_progress', 'v2');
+    await world.report('in_progress', 'v3');
+    await world.fail('v3', { failure_type: 'build_failure' });
+    expect(await world.fail('v2')).toMatchObject({ action: 'rollback' });
+  });
+
+  it('if its failure is delivered after the success of an older run', async () => {
+    const world = await startWorld();
+    await world.report('in_progress', 'v1', inRun('41', ago(world, 3 * MINUTE)));
+    await world.report('success', 'v1', inRun('41', ago(world, 0)));
+    expect(await world.fail('v2', inRun('42', ago(world, MINUTE)))).toMatchObject({ action: 'retry' });
+  });
+
+  it('if the last re-run fails before it deploys', async () => {
+    const world = await startAtV2({ maxRetries: 1 });
+    await world.fail('v2', IN_RUN);
+    await world.pass(MINUTE);
+    await world.fail('v2b', IN_RUN);
+    expect(await world.notices()).toMatchObject([{ reason: 'not_running', severity: 'critical' }]);
+  });
+
+  it('if the re-run starts and then dies', async () => {
+    const world = await startWorld();
+    await world.fail('v2', IN_RUN);
+    await world.pass(MINUTE);
+    await world.report('in_progress', 'v2');
+    await world.pass(7 * HOUR, HOUR);
+    expect(await world.notices()).toMatchObject([{ reason: 'rerun_never_reported' }]);
+  });
+
+  it('if it comes back after a second job has reported it', async () => {
+    const world = await startAtV2();
+    await world.fail('v2');
+    await world.pass(MINUTE);
+    await world.fail('v2', { failure_type: 'timeout' });
+    await world.deploy('v2');
+    expect(await world.notices()).toMatchObject([{ type: 'rolledBack' }, { reason: 'rollback_reverted' }]);
+  });
+});

@@ -89,6 +89,29 @@ describe('guards', () => {
     expect(await world.fail('v2')).toMatchObject({ previous_version: 'v1' });
   });
 
+  it('alert at a timeout if the health of the Deployment cannot be read', async () => {
+    const world = await startAtV2();
+    world.cluster.fault = ({ resource }) => (resource === 'pods' ? Promise.reject(new Error('overloaded')) : undefined);
+    expect(await world.fail('v2', { failure_type: 'timeout' })).toMatchObject({ reason: 'live_unreadable' });
+  });
+
+  it('remember a failed migration when another job of the run fails', async () => {
+    const world = await startAtV2({ maxRetries: 3 });
+    await world.fail('v2', { ...IN_RUN, failure_type: 'migration_failure' });
+    expect(await world.fail('v2', IN_RUN)).toMatchObject({ reason: 'migration' });
+  });
+
+  it.each([
+    [true, true, 'rollback'],
+    [true, false, 'alert'],
+    [false, true, 'alert'],
+  ])('answer a migration with policy %s and reversible %s with %s', async (rollbackMigrations, reversible, action) => {
+    const world = await startAtV2({ maxRetries: 3, rollbackMigrations });
+    expect(await world.fail('v2', { failure_type: 'migration_failure', metadata: { reversible } })).toMatchObject({
+      action,
+    });
+  });
+
   it('have a cooldown for the same version only', async () => {
     const world = await afterRollback();
     await world.deploy('v2');

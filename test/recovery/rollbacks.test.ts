@@ -303,6 +303,15 @@ describe('a rollback by hand', () => {
     expect(await world.tag()).toBe(tag);
   });
 
+  it('does not go back twice if the request is repeated', async () => {
+    const world = await startAtV2();
+    for (const version of ['v2', 'v3']) await world.release(version);
+    for (const result of ['success', 'refused']) {
+      expect(await world.until(world.engine.rollback(byHand(undefined), 'ann', NEVER))).toMatchObject({ result });
+    }
+    expect(await world.tag()).toBe('v2');
+  });
+
   it('needs force for a Deployment of Flux', async () => {
     const world = await startAtV2({}, { metadata: { labels: { 'kustomize.toolkit.fluxcd.io/name': 'apps' } } });
     expect(await world.engine.rollback(byHand('v1'), 'ann', NEVER)).toMatchObject({

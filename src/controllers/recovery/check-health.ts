@@ -12,7 +12,7 @@ import {
   type HealthProgress,
   type ProbeResult,
 } from '../../core/recovery/health.ts';
-import type { Report } from '../../core/recovery/report.ts';
+import type { Recovery } from '../../core/recovery/recovery.ts';
 import { isRolledOut } from '../../core/recovery/rollout.ts';
 import { isReportedImage } from '../../core/recovery/target.ts';
 import type { ServiceRef } from '../../core/recovery/wire.ts';
@@ -106,22 +106,15 @@ async function stillExists({ cluster }: RecoveryOptions, pod: KubernetesObject, 
   }
 }
 
-/** Returns whether the reported version has rolled out and passes a check right now. Throws only if the signal aborts. */
+/** Returns whether the reported version has rolled out and passes a check right now. Throws ApiError or TransportError. */
 export async function isRunningHealthy(
   options: RecoveryOptions,
-  service: ServiceRef,
-  report: Report,
+  { service, report }: Recovery,
   signal: AbortSignal,
 ): Promise<boolean> {
-  try {
-    const workload = await readDeployment(options.cluster, service, signal);
-    if (!isReportedImage(workload.container?.image ?? '', report, options.policy) || !isRolledOut(workload))
-      return false;
-    return (await checkOnce(options, workload, signal)).result === 'healthy';
-  } catch {
-    signal.throwIfAborted();
-    return false;
-  }
+  const workload = await readDeployment(options.cluster, service, signal);
+  if (!isReportedImage(workload.container?.image ?? '', report, options.policy) || !isRolledOut(workload)) return false;
+  return (await checkOnce(options, workload, signal)).result === 'healthy';
 }
 
 /** Runs MANA's health loop for `timeout` ms: any pod of any revision may answer, and an API error fails at once. */

@@ -20,6 +20,8 @@ export const KEYS = {
 export const INDEXES = {
   /** Of the keys of deployment states. */
   deployments: (namespace = '') => `deployments:${namespace}`,
+  /** Of the keys of deployment states whose `deployment:` key another service has overwritten. */
+  displaced: (id: string, namespace: string) => `displaced:${namespace}/${id}`,
   activeDeployments: (namespace: string) => `active:${namespace}`,
   activeNamespaces: 'active-namespaces',
   /** Of the ids of recoveries that have seen a failure. */

@@ -54,7 +54,7 @@ async function act(step: Step): Promise<void> {
   const { phase } = step.recovery;
   switch (phase.name) {
     case 'Deciding':
-      return decide(step);
+      return observeAndDecide(step);
     case 'RetryWaiting':
       return retry(step, phase);
     case 'RetryIssued':
@@ -90,16 +90,17 @@ async function handleError(step: Step, thrown: unknown): Promise<void> {
 }
 
 /** Decides a failure, and reads from the cluster only what the decision asks for. */
-async function decide(step: Step, observed: Observation = {}): Promise<void> {
-  const {
-    context,
-    recovery: { service, report },
-    signal,
-  } = step;
+async function observeAndDecide(step: Step, observed: Observation = {}): Promise<void> {
+  const { context, recovery, signal } = step;
   const missing = await step.commit((t) => applyDecision(t, observed));
-  if (missing?.need === 'live') await decide(step, { live: await readLive(context.cluster, service, signal) });
-  else if (missing)
-    await decide(step, { ...observed, isHealthy: await isRunningHealthy(context, service, report, signal) });
+  if (missing === undefined) return;
+  if (missing.need === 'live')
+    return observeAndDecide(step, { live: await readLive(context.cluster, recovery.service, signal) });
+  const health = await isRunningHealthy(context, recovery, signal).then(
+    (isHealthy) => ({ isHealthy }),
+    (error: unknown) => ({ live: { unreadable: asError(error).message } }),
+  );
+  return observeAndDecide(step, { ...observed, ...health });
 }
 
 /** Checks a version that a pipeline reported as successful, because later rollbacks rely on it. */

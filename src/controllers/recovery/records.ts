@@ -1,7 +1,7 @@
 import type { Notification } from '../../core/notifications/notification.ts';
 import { auditRecord } from '../../core/recovery/audit.ts';
 import { type Circuit, CLOSED_CIRCUIT } from '../../core/recovery/circuit.ts';
-import { currentState } from '../../core/recovery/deployment-state.ts';
+import { currentState, parseDeploymentState, serviceOf } from '../../core/recovery/deployment-state.ts';
 import type { Phase, Recovery } from '../../core/recovery/recovery.ts';
 import { emptyHistory, type ServiceHistory } from '../../core/recovery/service-history.ts';
 import type { Records, Transition } from '../../core/recovery/transitions/transition.ts';
@@ -142,12 +142,26 @@ function* deploymentIndexes(before: StoredRecords, { deployment }: Transition): 
   const ttl = RETENTION.deployment;
   yield { index: INDEXES.deployments(), member, ttl };
   yield { index: INDEXES.deployments(namespace), member, ttl };
+  yield* displacedIndexes(before);
   if (deployment?.status === 'in_progress') {
     yield { index: INDEXES.activeDeployments(namespace), member, ttl };
     yield { index: INDEXES.activeNamespaces, member: namespace, ttl };
   } else if (before.deployment?.status === 'in_progress') {
     yield { index: INDEXES.activeDeployments(namespace), member, ttl: 0 };
   }
+}
+
+/** Keeps a deployment findable by its id when another service uses the same one. */
+function* displacedIndexes({ scope, values }: StoredRecords): Generator<IndexEntry> {
+  const { service, deploymentId: id } = scope;
+  const shared = values.get(KEYS.deployment(id));
+  const other = shared === values.get(KEYS.ownDeployment(service, id)) ? undefined : parseDeploymentState(shared);
+  if (other === undefined) return;
+  yield {
+    index: INDEXES.displaced(id, other.namespace),
+    member: KEYS.ownDeployment(serviceOf(other), id),
+    ttl: RETENTION.deployment,
+  };
 }
 
 function auditEntry(deploymentId: string, record: AuditRecord): LogEntry {

@@ -45,6 +45,8 @@ export interface RecoveryApi {
   checkHealth(service: ServiceRef, timeout: number, signal: AbortSignal): Promise<boolean>;
 
   deployment(id: string): Promise<DeploymentState | undefined>;
+  /** Returns the deployments of a namespace whose id another service has used since. Newest first. */
+  displacedDeployments(id: string, namespace: string): Promise<readonly DeploymentState[]>;
   /** Newest first. */
   recentDeployments(query: ListQuery): Promise<readonly DeploymentState[]>;
   /** Newest first. */

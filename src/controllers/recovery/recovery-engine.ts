@@ -112,9 +112,17 @@ export class RecoveryEngine implements RecoveryApi, Runnable {
     return parseDeploymentState((await this.#context.store.read([KEYS.deployment(id)])).values[0]);
   }
 
-  async recentDeployments({ namespace, limit }: ListQuery) {
+  displacedDeployments(id: string, namespace: string) {
+    return this.#deploymentsOf(INDEXES.displaced(id, namespace), MAX_MEMBERS);
+  }
+
+  recentDeployments({ namespace, limit }: ListQuery) {
+    return this.#deploymentsOf(INDEXES.deployments(namespace), limit);
+  }
+
+  async #deploymentsOf(index: string, limit: number) {
     const { store } = this.#context;
-    const { values } = await store.read(await store.readIndex(INDEXES.deployments(namespace), limit));
+    const { values } = await store.read(await store.readIndex(index, limit));
     return values.flatMap((value) => parseDeploymentState(value) ?? []).sort((a, b) => b.timestamp - a.timestamp);
   }
 

@@ -1,6 +1,13 @@
 import type { RerunOutcome, RunRead, RunRef } from '../../core/recovery/ci-run.ts';
 import type { PhaseOf } from '../../core/recovery/recovery.ts';
-import { applyRerun, applyRun, auditRerun, mayRetry, rateLimitDelay } from '../../core/recovery/transitions/retry.ts';
+import {
+  applyRerun,
+  applyRun,
+  auditRerun,
+  mayRetry,
+  rateLimitDelay,
+  refuseRetry,
+} from '../../core/recovery/transitions/retry.ts';
 import type { CiProvider } from '../../ports/ci-provider.ts';
 import { isRunningHealthy } from './check-health.ts';
 import { CiLock } from './ci-lock.ts';
@@ -24,12 +31,12 @@ export async function retry(step: Step, phase: Waiting): Promise<void> {
   if (!(await step.commit((t) => mayRetry(t, phase)))) return;
   if (phase.hasPassed && phase.isHealthy === undefined) {
     // Not under the lock: the pods of one team must not delay the retries of another.
-    const isHealthy = await isRunningHealthy(step.context, step.recovery.service, step.recovery.report, step.signal);
+    const isHealthy = await isRunningHealthy(step.context, step.recovery, step.signal).catch(() => false);
     return step.commit((t) => t.enter({ ...phase, isHealthy }));
   }
   const lock = new CiLock(store, policy);
   const turn = await lock.acquire(sender);
-  if (turn === 'overQuota') return step.commit((t) => t.stop({ reason: 'retry_refused_quota' }));
+  if (turn === 'overQuota') return step.commit((t) => refuseRetry(t, phase, { reason: 'retry_refused_quota' }));
   if (turn !== 'acquired') return step.commit((t) => t.enter(phase, t.jittered(turn)));
 
   let pause = policy.rerunSpacing;

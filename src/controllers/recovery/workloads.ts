@@ -1,7 +1,7 @@
 import { fieldAt } from '../../core/object/fields.ts';
 import { selectorOf, selectorText } from '../../core/object/label-selector.ts';
 import { SECOND } from '../../core/object/time-units.ts';
-import type { Observation } from '../../core/recovery/evidence.ts';
+import type { WorkloadRead } from '../../core/recovery/evidence.ts';
 import type { ServiceRef } from '../../core/recovery/wire.ts';
 import { type Workload, workloadOf } from '../../core/recovery/workload.ts';
 import type { Cluster } from '../../ports/cluster.ts';
@@ -44,11 +44,7 @@ async function listSelected(
 }
 
 /** Reads what a decision needs. Throws only if the signal aborts. */
-export async function readLive(
-  cluster: Cluster,
-  service: ServiceRef,
-  signal: AbortSignal,
-): Promise<Required<Observation>['live']> {
+export async function readLive(cluster: Cluster, service: ServiceRef, signal: AbortSignal): Promise<WorkloadRead> {
   try {
     return await withReplicaSets(cluster, await readDeployment(cluster, service, signal), signal);
   } catch (error) {

@@ -1,3 +1,4 @@
+import { DAY } from '../../core/object/time-units.ts';
 import {
   type Certificate,
   inspect,
@@ -8,7 +9,6 @@ import {
   type Validity,
 } from '../../runtime/certificates/certificate.ts';
 
-const DAY = 86_400_000;
 /** How long authorities and certificates count. A third before the end the next one is made. */
 const LIFE = { authority: 365 * DAY, server: 90 * DAY } as const;
 /** Clocks of other machines may be behind. */

@@ -20,7 +20,10 @@ const failures = fc.record({
   verified: fc.uniqueArray(version, { maxLength: 2 }),
   knownBad: fc.uniqueArray(version, { maxLength: 1 }),
   restored: maybe(version),
-  failureType: fc.constantFrom(...FAILURE_CLASSES.keys(), 'unheard_of'),
+  failureType: fc.constantFrom(
+    ...[...FAILURE_CLASSES.keys()].filter((type) => type !== 'migration_failure'),
+    'unheard_of',
+  ),
   runId: maybe(fc.constant('42')),
   count: fc.integer({ min: 1, max: 6 }),
   maxRetries: fc.integer({ min: 0, max: 4 }),

@@ -1,6 +1,6 @@
 import { isTag } from '../object/image-reference.ts';
-import type { Need, Observation, Situation } from './evidence.ts';
-import { guardRetry, guardRollback, isBlocked } from './guards.ts';
+import type { Need, Observation, Situation, WorkloadRead } from './evidence.ts';
+import { guardRetry, guardRollback, isBlocked, isRestoredVersion } from './guards.ts';
 import { imageManagers } from './owner.ts';
 import { backoff, type Policy } from './policy.ts';
 import type { Outcome } from './reasons.ts';
@@ -20,7 +20,7 @@ export function decide(situation: Situation, { live, isHealthy }: Observation): 
   const { report, recovery, policy } = situation;
   const failureClass = FAILURE_CLASSES.get(report.failureType);
   if (failureClass === undefined) return { reason: 'failure_type_unknown', detail: report.failureType };
-  if (failureClass === 'migration' && !(policy.rollbackMigrations && report.reversible)) return { reason: 'migration' };
+  if (recovery.hasFailedMigration) return { reason: 'migration' };
 
   if (recovery.retryCount <= policy.maxRetries && isRetried(situation)) {
     if (report.runId === undefined) return { reason: 'missing_workflow_run_id' };
@@ -42,11 +42,18 @@ export function decide(situation: Situation, { live, isHealthy }: Observation): 
   if (!isTag(tagOf(report.version, policy))) return { reason: 'version_unmappable', detail: report.version };
   const isRunning = isReportedImage(container.image, report, policy);
   if (isRunning === undefined) return { reason: 'live_not_comparable', detail: container.image };
-  if (!isRunning) return { reason: 'not_running', detail: `the image is ${container.image}` };
+  if (!isRunning) return notRunning(situation, container.image);
 
   if (isHealthy === undefined && policy.onConflict.includes(report.failureType ?? '')) return { need: 'isHealthy' };
   const plan = planRollback(situation, { workload: live, container, target, trigger: 'automatic' });
   return guardRollback(situation, { workload: live, plan, isHealthy }) ?? { plan };
+}
+
+/** The running version may be broken too, for example that of an earlier attempt. Then people must hear of the skip. */
+function notRunning({ history, policy }: Situation, image: string): Outcome {
+  const detail = `the image is ${image}`;
+  if (!history.failed.includes(versionOf(image, policy))) return { reason: 'not_running', detail };
+  return { reason: 'not_running', detail: `${detail}, which has failed too`, severity: 'critical' };
 }
 
 function isRetried({ report, recovery: { id, phase }, history, policy }: Situation): boolean {
@@ -67,14 +74,19 @@ export function decideStale({ report, policy }: Situation, { live }: Observation
   if (live === undefined) return { need: 'live' };
   const image = 'unreadable' in live ? undefined : live.container?.image;
   if (image === undefined || !isReportedImage(image, report, policy)) return { reason: 'stale_event' };
-  return { reason: 'stale_event', action: 'alert', detail: 'but the failed version is still running' };
+  return {
+    reason: 'stale_event',
+    action: 'alert',
+    severity: 'critical',
+    detail: 'but the failed version is still running',
+  };
 }
 
 /** Decides about a rollback that a person asks for. */
 export function decideManual(
   situation: Situation,
   { version, force }: ManualRollback,
-  live: Required<Observation>['live'],
+  live: WorkloadRead,
 ): { readonly plan: RollbackPlan } | Outcome {
   if (isBlocked(situation)) return { reason: 'recovery_in_progress' };
   if ('unreadable' in live) return { reason: 'live_unreadable', detail: live.unreadable };
@@ -85,6 +97,10 @@ export function decideManual(
   const target = version === undefined ? previousVersion(situation, live) : { version };
   if (target === undefined) return { reason: 'no_previous_version' };
   const plan = planRollback(situation, { workload: live, container, target, trigger: force ? 'forced' : 'manual' });
+  // A request that is sent twice must not go back two versions.
+  if (version === undefined && !force && isRestoredVersion(situation, { workload: live, plan })) {
+    return { reason: 'rollback_of_rollback', detail: 'name a version to go back further' };
+  }
   return guardRollback(situation, { workload: live, plan }) ?? { plan };
 }
 

@@ -18,9 +18,11 @@ export interface Situation {
   readonly circuit: Circuit;
 }
 
+export type WorkloadRead = Workload | { readonly unreadable: string };
+
 /** What was read from the cluster. A decision asks for each part when it needs it. */
 export interface Observation {
-  readonly live?: Workload | { readonly unreadable: string };
+  readonly live?: WorkloadRead;
   /** Whether the Deployment has rolled out and passes a health check right now. */
   readonly isHealthy?: boolean;
 }

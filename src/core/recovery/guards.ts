@@ -10,7 +10,7 @@ import { isAllowedImage } from './target.ts';
 import { templateDrift } from './template-drift.ts';
 import { lastRecoveryOf, MODE, type Workload } from './workload.ts';
 
-/** Who wants the effect. `forced` is a manual request that overrides what a person can judge better. */
+/** `forced` is a manual request with `force: true`. */
 type Trigger = RollbackPlan['trigger'];
 
 /** A reason not to do what the decision rule asks for. Guards are checked at the decision and again just before the effect. */
@@ -166,8 +166,8 @@ export function isBlocked({ history: { rollingBack }, recovery, now, policy }: S
   );
 }
 
-/** Also reads the Deployment's annotation, which survives the loss of the store. */
-function isRestoredVersion({ history }: Situation, { workload, plan }: PlannedRollback): boolean {
+/** Returns whether the last rollback restored the running version. Also reads the Deployment's annotation, which survives the loss of the store. */
+export function isRestoredVersion({ history }: Situation, { workload, plan }: PlannedRollback): boolean {
   const { lastRollback, settledAt } = history;
   const annotation = lastRecoveryOf(workload);
   return (

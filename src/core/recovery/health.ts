@@ -78,5 +78,9 @@ export function addCheck(
   }
   if (result === 'unknown') return { state: 'unverified', failure: detail };
   const failure = hasRestarted ? 'containers keep restarting' : detail;
-  return { state: 'unhealthy', failure, cause: result === 'unreachable' ? 'environment' : 'version' };
+  return {
+    state: 'unhealthy',
+    failure,
+    cause: result === 'unreachable' || result === 'pending' ? 'environment' : 'version',
+  };
 }

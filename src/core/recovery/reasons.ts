@@ -25,10 +25,10 @@ export const REASONS = {
   retries_exhausted: act('rollback', 'No retries left; rolling back'),
   manual: act('rollback', 'Rolling back on request'),
 
-  out_of_order: skip('Ignored: a newer attempt or a newer success was already reported'),
+  out_of_order: skip('Ignored: a newer attempt or result was already reported'),
   stale_event: skip('Ignored: the event is too old'),
   not_running: skip('Not rolled back: the failed version is not running'),
-  superseded: skip('Stopped: a newer deployment has taken over', 'info'),
+  superseded: skip('Stopped: a newer deployment has taken over', 'warning'),
   known_bad: skip('Nothing done: this version is already known to be bad', 'warning'),
   run_succeeded: skip('Not retried: the run succeeded'),
   mode_off: skip('Not rolled back: the mode annotation of the Deployment is "off"'),
@@ -66,7 +66,7 @@ export const REASONS = {
   ),
   expired: alert('Nothing done: the failure is too old to act on'),
   held: alert('Nothing done: the service is on hold; end the hold with `convoy recovery release`'),
-  rollback_of_rollback: alert('Not rolled back: the failing version is the one that the last rollback restored'),
+  rollback_of_rollback: alert('Not rolled back: the running version is the one that the last rollback restored'),
   cooldown: alert('Not rolled back: this version was rolled back a moment ago and was deployed again'),
   circuit_open: alert('Rollbacks are paused for 15 minutes: many services failed at once; look for a common cause'),
   owned_by_argocd: owned('Argo CD'),
@@ -99,6 +99,8 @@ export interface Outcome {
   readonly detail?: string | undefined;
   /** Default: that of the reason. */
   readonly action?: Action;
+  /** Default: that of the reason. */
+  readonly severity?: Severity | 'none';
 }
 
 const MAX_DETAIL = 500;

@@ -72,6 +72,10 @@ export interface Recovery {
   report: Report;
   /** A failure that arrived during the rollback and is decided after it. */
   queued?: Report | undefined;
+  /** Set when a rollback completes, so that further events only interrupt the watch. */
+  watch?: PhaseOf<'Watching'> | undefined;
+  /** A migration of this run has failed. No later failure of another type is retried or rolled back. */
+  hasFailedMigration?: boolean;
   /** Failures so far. */
   retryCount: number;
   /** The newest attempt that was reported or requested. */

@@ -18,8 +18,8 @@ function workload(status: object, waiting?: object, replicaSet = 'new'): Workloa
     [
       {
         metadata: owned(replicaSet),
-        spec: { nodeName: 'node' },
-        status: { containerStatuses: [{ state: { waiting } }] },
+
+        status: { phase: waiting ? 'Pending' : 'Running', containerStatuses: [{ state: { waiting } }] },
       },
     ],
   );
@@ -52,6 +52,7 @@ describe('a rollout', () => {
 
   it.each([
     ['new pods crash', workload({}, { reason: 'CrashLoopBackOff' }), 65, 'version'],
+    ['pods get no network', workload({}, { reason: 'ContainerCreating' }), 600, 'environment'],
     ['only old pods crash', workload({}, { reason: 'CrashLoopBackOff' }, 'old'), 600, 'version'],
     ['the image is gone', workload({}, { reason: 'ErrImagePull', message: 'manifest unknown' }), 65, 'version'],
     ['the registry times out', workload({}, { reason: 'ErrImagePull', message: 'i/o timeout' }), 600, 'environment'],

@@ -76,12 +76,13 @@ function problemsOf(workload: Workload, progress: RolloutProgress): readonly Fai
     .map(({ message }): Failure => ({ failure: `pods cannot be created: ${asString(message)}`, cause: 'environment' }));
   for (const pod of currentPods(workload)) {
     const { name } = readMetadata(pod);
-    if (!fieldAt(pod, 'spec', 'nodeName'))
-      problems.push({ failure: `pod ${name} is not scheduled`, cause: 'environment' });
     for (const status of containerStatusesOf(pod)) {
       const problem = containerProblem(status, progress.brokenSince !== undefined);
       if (problem) problems.push({ ...problem, failure: `pod ${name}: ${problem.failure}` });
     }
+    // No node, network or volume.
+    if (fieldAt(pod, 'status', 'phase') === 'Pending')
+      problems.push({ failure: `pod ${name} is still Pending`, cause: 'environment' });
   }
   return problems;
 }

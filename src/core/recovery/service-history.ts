@@ -31,7 +31,7 @@ export interface ServiceHistory {
   /** The recovery whose rollback is running. `until` frees the service if that recovery is lost. */
   rollingBack?: { readonly recoveryId: string; readonly until: number } | undefined;
   lastRollback?: { readonly from: string; readonly to: string; readonly at: number } | undefined;
-  /** Rollbacks until this time are history: another version has succeeded since, or an operator reset the service. */
+  /** When a new version last succeeded, or an operator reset the service. A version that was restored earlier may be rolled back again. */
   settledAt: number;
   /** The run that was rolled back. It isn't retried until another version is reported. */
   heldRun?: { readonly recoveryId: string; readonly version: string } | undefined;
@@ -75,6 +75,11 @@ export function isAfter(one: Position, other: Position): boolean {
 export function announce(history: ServiceHistory, announcement: Announcement): void {
   const others = history.announced.filter(({ recoveryId }) => recoveryId !== announcement.recoveryId);
   history.announced = [announcement, ...others].slice(0, MAX_ENTRIES);
+}
+
+/** Forgets a deployment that ended before it changed anything, so that it supersedes no other. */
+export function forgetStart(history: ServiceHistory, id: string): void {
+  history.announced = history.announced.filter(({ recoveryId, succeeded }) => recoveryId !== id || succeeded);
 }
 
 export function isKnownBad(history: ServiceHistory, version: string, now: number): boolean {

@@ -23,9 +23,12 @@ const Query = Type.Object({
 export function addDeploymentRoute(app: App, { api }: RouteContext): void {
   const schema = { summary: 'Get the state of a deployment', params: IdParams, response: responses(DeploymentState) };
   app.get('/deployment/:deployment_id', { schema, config }, async ({ params, caller }) => {
-    const state = await api.deployment(params.deployment_id);
+    const id = params.deployment_id;
+    const displaced = (caller.sender.namespaces ?? []).map((namespace) => api.displacedDeployments(id, namespace));
+    const states = (await Promise.all([api.deployment(id), ...displaced])).flat();
+    const state = states.find((one) => one && caller.mayUse(one.namespace, one.app_name));
     // 403 would reveal that the id exists.
-    if (!state || !caller.mayUse(state.namespace, state.app_name)) throw new RequestError('deployment_not_found');
+    if (!state) throw new RequestError('deployment_not_found');
     return state;
   });
 }

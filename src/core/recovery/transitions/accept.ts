@@ -1,10 +1,11 @@
 import type { JsonMap } from '../../object/fields.ts';
 import { isStale } from '../decide.ts';
-import { messageOf } from '../reasons.ts';
+import { messageOf, type Reason } from '../reasons.ts';
 import { isRollingBack } from '../recovery.ts';
 import { EVENT_STATUSES, factOf, runIdOf } from '../report.ts';
-import { announce, clearFailures, isAfter, type Position } from '../service-history.ts';
+import { announce, isAfter, type Position } from '../service-history.ts';
 import { acceptFailure, ignoreFailure } from './failure.ts';
+import { recordSuccess } from './success.ts';
 import type { Transition } from './transition.ts';
 
 /** Characters of merged metadata; beyond them only the newest event's is kept. */
@@ -40,7 +41,7 @@ export function acceptEvent(t: Transition, metadata: JsonMap): void {
     acceptStaleFailure(t);
   } else if (isOutOfOrder(t, position)) {
     if (isFailure) ignoreFailure(t, 'out_of_order');
-    else t.audit('event_ignored', { reason: 'out_of_order', message: messageOf({ reason: 'out_of_order' }) });
+    else auditIgnored(t, 'out_of_order');
   } else {
     track(t, position, metadata);
     if (isFailure) acceptFailure(t);
@@ -50,9 +51,17 @@ export function acceptEvent(t: Transition, metadata: JsonMap): void {
   }
 }
 
+function auditIgnored(t: Transition, reason: Reason): void {
+  t.audit('event_ignored', { reason, message: messageOf({ reason }) });
+}
+
 function isOutOfOrder({ report, recovery, history }: Transition, position: Position): boolean {
   if (report.attempt < recovery.attempt) return true;
-  return history.announced.some(({ succeeded }) => succeeded !== undefined && isAfter(succeeded, position));
+  return history.announced.some(({ began, succeeded }) => {
+    // The success of an older, overlapping run says nothing about a newer run's failure.
+    if (report.status === 'failed' && isAfter(recovery.began, began)) return false;
+    return succeeded !== undefined && isAfter(succeeded, position);
+  });
 }
 
 /** Returns whether the recovery is working on a failure, which only another failure or a success may interrupt. */
@@ -101,25 +110,22 @@ function acceptStart(t: Transition): void {
   const hasResult = previous.status === 'success' || previous.status === 'failed';
   const isLate = isSameAttempt && hasResult && (report.isAttemptKnown || isBusy(t));
   if (isLate || (isRollingBack(recovery.phase) && report.deploymentId === previous.deploymentId)) {
-    t.audit('event_ignored', {
-      reason: 'out_of_order',
-      message: 'Ignored: the deployment has already reported its result',
-    });
+    auditIgnored(t, 'out_of_order');
     return;
   }
   const status = report.status === 'pending' ? 'pending' : 'in_progress';
   if (status === 'in_progress')
     announce(history, { recoveryId: recovery.id, version: report.version, began: recovery.began });
   t.save(status);
-  if (!isBusy(t) || (!isRollingBack(recovery.phase) && report.attempt > previous.attempt)) t.enter({ name: 'Done' });
+  const isRetry = recovery.phase.name === 'RetryIssued' || recovery.phase.name === 'RetryWaiting';
+  if (isRollingBack(recovery.phase) || (isBusy(t) && report.attempt <= previous.attempt)) return;
+  // A re-run that has started can still die without reporting a result.
+  t.enter({ name: isRetry ? 'RetryIssued' : 'Done' }, t.policy.rerunReportMax);
 }
 
 function acceptUntypedFailure(t: Transition): void {
   if (isBusy(t)) {
-    t.audit('event_ignored', {
-      reason: 'failure_type_missing',
-      message: messageOf({ reason: 'failure_type_missing' }),
-    });
+    auditIgnored(t, 'failure_type_missing');
   } else {
     t.enter({ name: 'Deciding' });
     t.stop({ reason: 'failure_type_missing' });
@@ -127,15 +133,11 @@ function acceptUntypedFailure(t: Transition): void {
 }
 
 function acceptSuccess(t: Transition, position: Position): void {
-  const { report, recovery, history, now } = t;
+  const { report, recovery } = t;
   const { version, deploymentId } = report;
   const previousVersion = t.lastSuccessful;
-  t.lastSuccessful = version;
-  clearFailures(history, version);
-  announce(history, { recoveryId: recovery.id, version, began: recovery.began, succeeded: position });
-  if (history.lastRollback?.to !== version) history.settledAt = now;
+  recordSuccess(t, position);
   t.answer({ status: 'success', deployment_id: deploymentId, message: 'Deployment completed successfully' });
-  recovery.queued = undefined;
   // A rollback that is half done is finished: stopping it would leave a state that nobody has verified.
   if (isRollingBack(recovery.phase)) {
     if (deploymentId !== recovery.report.deploymentId) t.save('success');

@@ -16,12 +16,17 @@ export function acceptFailure(t: Transition): void {
   const { report, recovery, history } = t;
   // Without a run the count lives as long as the deployment state, as in MANA.
   const hasExpired = report.runId === undefined && t.deployment === undefined;
-  if (hasExpired || recovery.resets !== history.resets) recovery.retryCount = 0;
+  if (hasExpired || recovery.resets !== history.resets) {
+    recovery.retryCount = 0;
+    recovery.hasFailedMigration = false;
+  }
   recovery.resets = history.resets;
   recovery.retryCount += 1;
   history.lastFailure = recovery.id;
   const failureClass = FAILURE_CLASSES.get(report.failureType);
   if (failureClass !== 'build' && failureClass !== 'environment') markFailed(history, report.version);
+  if (failureClass === 'migration' && !(t.policy.rollbackMigrations && report.reversible))
+    recovery.hasFailedMigration = true;
   t.previousVersion ??= previousVersion(t)?.version;
   t.audit('failure_detected', { failure_type: report.failureType, retry_count: recovery.retryCount });
 
@@ -94,5 +99,5 @@ function refuse(t: Transition, outcome: Outcome): void {
     t.circuit = { rollbacks: [], openUntil: t.now + CIRCUIT_OPEN_FOR };
     t.audit('circuit_opened');
   }
-  t.stop(outcome, { isQuiet });
+  t.stop(isQuiet ? { ...outcome, severity: 'none' } : outcome);
 }

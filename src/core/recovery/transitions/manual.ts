@@ -1,5 +1,5 @@
 import { decideManual } from '../decide.ts';
-import type { Observation } from '../evidence.ts';
+import type { WorkloadRead } from '../evidence.ts';
 import { guardRetry, isBlocked } from '../guards.ts';
 import { messageOf, type Outcome } from '../reasons.ts';
 import { isRollingBack } from '../recovery.ts';
@@ -10,11 +10,7 @@ import { beginRollback } from './rollback.ts';
 import type { Transition } from './transition.ts';
 
 /** Begins a rollback that a person asks for. Returns why not if it is refused. */
-export function requestRollback(
-  t: Transition,
-  request: ManualRollback,
-  live: Required<Observation>['live'],
-): Outcome | undefined {
+export function requestRollback(t: Transition, request: ManualRollback, live: WorkloadRead): Outcome | undefined {
   const { id: recoveryId, began } = t.recovery;
   t.audit('admin_action', { action: 'rollback', force: request.force, message: request.reason });
   const decision = decideManual(t, request, live);

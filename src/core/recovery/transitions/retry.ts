@@ -4,8 +4,8 @@ import type { RerunOutcome, Run, RunRead } from '../ci-run.ts';
 import { guardRetry, isBlocked } from '../guards.ts';
 import type { Outcome } from '../reasons.ts';
 import type { PhaseOf } from '../recovery.ts';
-import { clearFailures } from '../service-history.ts';
 import { acceptFailure } from './failure.ts';
+import { recordSuccess } from './success.ts';
 import type { Transition } from './transition.ts';
 
 type Waiting = PhaseOf<'RetryWaiting'>;
@@ -109,12 +109,12 @@ function adoptRerun(t: Transition, run: Run): void {
 function dropRetry(t: Transition): void {
   const { reason, message } = t.decided({ reason: 'run_succeeded' });
   t.audit('event_ignored', { reason, message });
-  clearFailures(t.history, t.report.version);
+  recordSuccess(t, t.nextPosition());
   t.save('success');
   t.finish();
 }
 
-function refuseRetry(t: Transition, phase: Waiting, outcome: Outcome): void {
+export function refuseRetry(t: Transition, phase: Waiting, outcome: Outcome): void {
   if (t.policy.onRetryRefused === 'decide' && !phase.isManual) t.enter({ name: 'Deciding', isRetryRefused: true });
   else t.stop(outcome);
 }

@@ -3,6 +3,7 @@ import { withRollback } from '../circuit.ts';
 import { guardRollback } from '../guards.ts';
 import { addCheck, type HealthCheck } from '../health.ts';
 import { imageManagers } from '../owner.ts';
+import type { Reason } from '../reasons.ts';
 import { type PhaseOf, type RollbackPhase, type RollbackPlan, serviceKey } from '../recovery.ts';
 import { type Failure, isRolledOut, pollRollout, rolloutLimit } from '../rollout.ts';
 import { clearFailures, markKnownBad, markVerified } from '../service-history.ts';
@@ -10,7 +11,7 @@ import { imageOf, lastRecoveryOf, statusCount, type Workload } from '../workload
 import type { Transition } from './transition.ts';
 
 /** How long a patch is repeated while the API server or an admission webhook is down. */
-const PATCH_LIMIT = 15 * MINUTE;
+const MAX_PATCH_DURATION = 15 * MINUTE;
 const MAX_PATCH_DELAY = MINUTE;
 
 /** An error that a step of a rollback threw. */
@@ -29,10 +30,11 @@ export function beginRollback(t: Transition, plan: RollbackPlan): void {
   }
   t.history.rollingBack = { recoveryId: recovery.id, until: now + policy.maxRecoveryAge };
   t.previousVersion = to.version;
+  recovery.watch = undefined;
   t.enter({ name: 'Patching', plan, tries: 0 });
   const { reason, message } = t.decided(
     {
-      reason: trigger === 'automatic' ? 'retries_exhausted' : 'manual',
+      reason: reasonOf(plan),
       detail: `from ${from.version} to ${to.version}`,
     },
     { previous_version: to.version },
@@ -47,12 +49,16 @@ export function beginRollback(t: Transition, plan: RollbackPlan): void {
   });
 }
 
+function reasonOf({ trigger }: RollbackPlan): Reason {
+  return trigger === 'automatic' ? 'retries_exhausted' : 'manual';
+}
+
 /** Returns whether the patch is to be sent. If it was applied before a crash, or a guard stops it, the recovery moves on. */
 export function mayPatch(t: Transition, plan: RollbackPlan, workload: Workload): boolean {
   const image = imageOf(workload.deployment, plan.container);
   const isSameObject = workload.metadata.uid === plan.uid;
   if (isSameObject && (lastRecoveryOf(workload)['id'] === plan.id || image === plan.to.image)) {
-    awaitRollout(t, plan, workload);
+    enterWaitingRollout(t, plan, workload);
     return false;
   }
   const isSuperseded = isSameObject && image !== plan.from.image;
@@ -67,14 +73,14 @@ export function mayPatch(t: Transition, plan: RollbackPlan, workload: Workload):
 export function applyPatched(t: Transition, plan: RollbackPlan, patched: Workload): void {
   const image = imageOf(patched.deployment, plan.container);
   if (image === plan.to.image) {
-    awaitRollout(t, plan, patched);
+    enterWaitingRollout(t, plan, patched);
   } else {
     const failure = `the image is ${image} instead of ${plan.to.image}; a mutating webhook may have changed it`;
     failRollback(t, plan, 'not_applied', { failure, cause: 'environment' });
   }
 }
 
-function awaitRollout(t: Transition, plan: RollbackPlan, workload: Workload): void {
+function enterWaitingRollout(t: Transition, plan: RollbackPlan, workload: Workload): void {
   const { now, policy } = t;
   t.history.lastRollback = { from: plan.from.version, to: plan.to.version, at: now };
   const deadline = Math.min(now + rolloutLimit(workload), now + policy.maxRecoveryAge);
@@ -87,7 +93,7 @@ function awaitRollout(t: Transition, plan: RollbackPlan, workload: Workload): vo
 export function applyRollout(t: Transition, phase: PhaseOf<'WaitingRollout'>, workload: Workload): void {
   const { plan } = phase;
   const { now, policy } = t;
-  if (!keepsTarget(t, plan, workload)) return;
+  if (!ensureTarget(t, plan, workload)) return;
   if (workload.desired === 0) {
     endUnverified(t, 'the Deployment has no replicas');
   } else if (isRolledOut(workload)) {
@@ -108,7 +114,7 @@ export function applyHealth(
   check: HealthCheck,
 ): void {
   const { plan, health } = phase;
-  if (!keepsTarget(t, plan, workload)) return;
+  if (!ensureTarget(t, plan, workload)) return;
   const result = addCheck(health, check, t.now);
   const details = {
     duration_seconds: t.secondsSince(health.since),
@@ -129,8 +135,8 @@ export function applyHealth(
 
 function completeRollback(t: Transition, plan: RollbackPlan): void {
   const { recovery, history, policy, now } = t;
-  const { from, to, container, notes, trigger } = plan;
-  const reason = trigger === 'automatic' ? 'retries_exhausted' : 'manual';
+  const { from, to, container, notes } = plan;
+  const reason = reasonOf(plan);
   const message = [`Rolled back from ${from.version} to ${to.version}.`, ...notes].join(' ');
   recovery.decision = { action: 'rollback', reason, message };
   t.audit('rollback_completed', { duration_seconds: t.secondsSince(plan.startedAt), message });
@@ -150,17 +156,18 @@ function completeRollback(t: Transition, plan: RollbackPlan): void {
     version: to.version,
     previousVersion: from.version,
   });
-  t.finish({ name: 'Watching', plan, until: now + policy.stayWindow }, policy.rolloutPollInterval);
+  recovery.watch = { name: 'Watching', plan, until: now + policy.stayWindow };
+  t.finish();
 }
 
 /** Checks that a completed rollback stays. `workload` is undefined if it can't be read. */
 export function applyWatch(t: Transition, phase: PhaseOf<'Watching'>, workload: Workload | undefined): void {
-  const { plan, until } = phase;
+  const { plan } = phase;
   const image = workload === undefined ? plan.to.image : imageOf(workload.deployment, plan.container);
   // A later rollback, for example one that a person asked for, is no revert.
   const isLatest = t.history.rollingBack === undefined && t.history.lastRollback?.to === plan.to.version;
-  if (image === plan.to.image && t.now < until) t.enter(phase, t.policy.rolloutPollInterval);
-  else if (workload && image !== plan.to.image && image === plan.from.image && isLatest) endReverted(t, workload);
+  if (image !== plan.to.image) t.recovery.watch = undefined;
+  if (workload && image !== plan.to.image && image === plan.from.image && isLatest) endReverted(t, workload);
   else t.finish();
 }
 
@@ -179,12 +186,12 @@ export function applyError(t: Transition, phase: RollbackPhase, error: StepError
 }
 
 function deadlineOf(phase: RollbackPhase): number {
-  if (phase.name === 'Patching') return phase.plan.startedAt + PATCH_LIMIT;
+  if (phase.name === 'Patching') return phase.plan.startedAt + MAX_PATCH_DURATION;
   return phase.name === 'WaitingRollout' ? phase.rollout.deadline : phase.health.deadline;
 }
 
 /** Returns whether the Deployment still has the target image; if not, ends the recovery. convoy never patches twice. */
-function keepsTarget(t: Transition, plan: RollbackPlan, workload: Workload): boolean {
+function ensureTarget(t: Transition, plan: RollbackPlan, workload: Workload): boolean {
   const image = imageOf(workload.deployment, plan.container);
   if (workload.metadata.uid !== plan.uid) t.stop({ reason: 'replaced' });
   else if (image === plan.to.image) return true;
@@ -212,10 +219,7 @@ function failRollback(t: Transition, plan: RollbackPlan, type: string, { failure
     target_version: version,
     duration_seconds: t.secondsSince(plan.startedAt),
   });
-  if (cause === 'version') {
-    markKnownBad(t.history, version, t.now);
-    t.audit('known_bad_added', { version });
-  }
+  if (cause === 'version') condemn(t, version);
   t.stop({ reason: 'rollback_failed', detail: `to ${version}: ${failure}` });
 }
 

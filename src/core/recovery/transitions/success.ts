@@ -2,17 +2,31 @@ import { newerDeployment } from '../guards.ts';
 import { addCheck, type HealthCheck } from '../health.ts';
 import type { PhaseOf } from '../recovery.ts';
 import { pollRollout, rolloutLimit } from '../rollout.ts';
-import { markVerified } from '../service-history.ts';
+import { announce, clearFailures, markVerified, type Position } from '../service-history.ts';
 import type { Container, Workload } from '../workload.ts';
 import { condemn } from './rollback.ts';
 import type { Transition } from './transition.ts';
 
 type Verifying = PhaseOf<'VerifyingSuccess'>;
 
+/** Makes the reported version the service's last success. */
+export function recordSuccess(t: Transition, position: Position): void {
+  const { recovery, history } = t;
+  const { version } = t.report;
+  t.lastSuccessful = version;
+  clearFailures(history, version);
+  announce(history, { recoveryId: recovery.id, version, began: recovery.began, succeeded: position });
+  if (history.lastRollback?.to !== version) history.settledAt = t.now;
+  recovery.queued = undefined;
+  recovery.watch = undefined;
+  recovery.hasFailedMigration = false;
+}
+
 /** Waits for a successful version to show up on the cluster: a GitOps tool applies it after the pipeline has ended. */
 export function awaitVersion(t: Transition, phase: Verifying, problem: string): void {
+  const deadline = (phase.health ?? phase.rollout)?.deadline ?? t.report.receivedAt + t.policy.healthDeadline;
   if (newerDeployment(t) !== undefined || t.lastSuccessful !== t.report.version) t.finish();
-  else if (t.now - t.report.receivedAt < t.policy.healthDeadline) t.enter(phase, t.policy.healthInterval);
+  else if (t.now < deadline) t.enter(phase, t.policy.healthInterval);
   else leaveUnverified(t, problem);
 }
 

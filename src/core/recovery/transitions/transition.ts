@@ -7,8 +7,8 @@ import type { Situation } from '../evidence.ts';
 import type { Policy } from '../policy.ts';
 import { messageOf, type Outcome, REASONS } from '../reasons.ts';
 import type { Phase, Recovery } from '../recovery.ts';
-import { factOf, type Report } from '../report.ts';
-import type { Position, ServiceHistory } from '../service-history.ts';
+import { FAILURE_CLASSES, factOf, type Report } from '../report.ts';
+import { forgetStart, type Position, type ServiceHistory } from '../service-history.ts';
 import type { ActionTaken, Answer, AuditRecord, DeploymentState, DeploymentStatus, ServiceRef } from '../wire.ts';
 
 /** The stored records that a transition starts from. It owns them and changes them in place. */
@@ -101,16 +101,18 @@ export class Transition implements Situation {
     recovery.dueAt = phase.name === 'Done' ? undefined : Math.ceil(this.now + delay);
   }
 
-  /** Ends the work on the report, frees the service, and turns to a failure that has waited for that. */
-  finish(phase: Phase = { name: 'Done' }, delay = 0): void {
+  /** Ends the work on the report and frees the service. Continues with a queued failure, or with watching a completed rollback. */
+  finish(): void {
     const { recovery, history } = this;
     if (history.rollingBack?.recoveryId === recovery.id) history.rollingBack = undefined;
-    if (recovery.queued === undefined) {
-      this.enter(phase, delay);
-    } else {
+    if (recovery.queued !== undefined) {
       this.enter({ name: 'Deciding' });
       recovery.report = recovery.queued;
       recovery.queued = undefined;
+    } else if (recovery.watch !== undefined && this.now < recovery.watch.until) {
+      this.enter(recovery.watch, this.policy.rolloutPollInterval);
+    } else {
+      this.enter({ name: 'Done' });
     }
   }
 
@@ -190,15 +192,16 @@ export class Transition implements Situation {
   }
 
   /** Ends the recovery with a skip or an alert. */
-  stop(outcome: Outcome, { isQuiet = false } = {}): void {
+  stop(outcome: Outcome): void {
     const { action, reason, message } = this.decided(outcome);
     if (action === 'skip')
       this.audit(reason === 'known_bad' ? 'event_ignored' : 'rollback_skipped', { reason, message });
     // Further jobs of a run may report the failure that was just rolled back.
     this.save(action === 'skip' && this.deployment?.status === 'rolled_back' ? 'rolled_back' : 'failed');
     if (action === 'alert') this.audit('manual_intervention_required', { reason, message });
-    const severity = REASONS[outcome.reason].severity ?? (action === 'alert' ? 'critical' : undefined);
-    if (severity !== undefined && !isQuiet) this.notify({ type: 'failed', severity, reason, message });
+    const severity = outcome.severity ?? REASONS[outcome.reason].severity ?? 'none';
+    if (severity !== 'none') this.notify({ type: 'failed', severity, reason, message });
+    if (FAILURE_CLASSES.get(this.report.failureType) === 'build') forgetStart(this.history, this.recovery.id);
     this.finish();
   }
 }
