@@ -118,7 +118,7 @@ spec:
                       type: object
                       properties:
                         url:
-                          description: https://, ssh:// or file:// address of the repository.
+                          description: https:// or ssh:// address of the repository.
                           type: string
                           maxLength: 2048
                           minLength: 1
@@ -234,7 +234,7 @@ spec:
                               type: object
                               properties:
                                 url:
-                                  description: https://, ssh:// or file:// address of the repository.
+                                  description: https:// or ssh:// address of the repository.
                                   type: string
                                   maxLength: 2048
                                   minLength: 1

@@ -164,7 +164,7 @@ describe('the decision rule', () => {
       'rollback_skipped',
       'state_saved',
     ]);
-    expect(await world.status('v3')).toBe('failed');
+    expect([await world.status('v3'), await world.notices()]).toMatchObject(['failed', [{ reason: 'not_running' }]]);
   });
 
   it('alerts at the first deployment', async () => {

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { PODS } from '../../src/controllers/recovery/workloads.ts';
 import { asList } from '../../src/core/object/fields.ts';
 import { readMetadata } from '../../src/core/object/metadata.ts';
 import { MINUTE, SECOND } from '../../src/core/object/time-units.ts';
@@ -157,11 +158,33 @@ describe('the patch', () => {
 });
 
 describe('after the patch', () => {
-  it('completes although the failed version never got ready and old pods still served', async () => {
-    const world = await startAtV2();
-    await world.deploy('broken');
-    await rollBack(world, 'broken');
-    expect([await world.status('broken'), await world.tag()]).toEqual(['rolled_back', 'v1']);
+  it('keeps the old pods that still serve, and says why the new ones failed', async () => {
+    const world = await startWorld({ maxRetries: 0 });
+    const pods = async () =>
+      (await world.admin.list({ type: PODS, namespace: WEB.namespace })).items.map((pod) => readMetadata(pod).uid);
+    await world.deploy('stale-label', { image: 'web:v1' });
+    await world.report('success', 'v1');
+    const serving = await pods();
+    await world.deploy('stale-label', { image: 'web:broken' });
+    expect((await rollBack(world, 'broken'))?.message).toMatch(
+      /^Rolled back from broken to v1. Cause: pod web-.*exit code 1/,
+    );
+    expect(await pods()).toEqual(serving);
+  });
+
+  it('does not blame the target for a probe that has never passed, and reports the next success', async () => {
+    const world = await startWorld({ maxRetries: 0 });
+    world.probe = async () => 'unhealthy';
+    await world.release('v1');
+    await world.deploy('v2');
+    expect((await rollBack(world))?.message).toContain('HEALTH_SOURCE=cel');
+    expect(await world.engine.service(WEB)).toMatchObject({ known_bad: [], last_successful: 'v1' });
+    await world.release('v3');
+    const incidentId = 'default/web/deploy-v2';
+    expect((await world.notices()).slice(1)).toMatchObject([
+      { type: 'failed', incidentId },
+      { type: 'recovered', incidentId },
+    ]);
   });
 
   it.each(['missing', 'broken'])('fails within 90 s if the target is %s, and tries no other', async (target) => {
@@ -277,6 +300,14 @@ describe('the target', () => {
     await world.deploy('v2', { image: 'web:rel-v2' });
     await rollBack(world);
     expect(imageOf(await world.admin.get(world.path()), 'web')).toBe(image);
+  });
+
+  it('is not a success that never reached the cluster, if verified versions are required', async () => {
+    const world = await startAtV2({ minTrust: 'verified' });
+    await world.report('success', 'phantom');
+    await world.pass(6 * MINUTE, MINUTE);
+    expect(await world.notices()).toMatchObject([{ reason: 'success_not_running', severity: 'warning' }]);
+    expect(await world.fail('v2')).toMatchObject({ previous_version: 'v1' });
   });
 
   it('takes no image from a sender', async () => {

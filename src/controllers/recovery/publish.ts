@@ -41,9 +41,6 @@ export function publish(options: RecoveryOptions, before: StoredRecords, t: Tran
     log[action === 'alert' ? 'warn' : 'info']({ ...names, action, reason }, message);
     metrics.count('recovery_decisions_total', { action, reason });
   }
-  for (const { reason, message } of t.notifications) {
-    if (reason === 'success_unverified') log.warn({ ...names, reason }, message);
-  }
   if (before.deployment?.status === 'in_progress' && t.deployment?.status !== 'in_progress') {
     const seconds = t.secondsSince(before.deployment.timestamp * SECOND);
     metrics.observe('deployment_duration_seconds', { namespace: service.namespace }, seconds);

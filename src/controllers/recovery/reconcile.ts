@@ -11,6 +11,7 @@ import {
   applyClaimedRollout,
   awaitVersion,
   leaveUnverified,
+  unverified,
 } from '../../core/recovery/transitions/success.ts';
 import { isUnavailable } from '../../ports/errors.ts';
 import { StoreError, type TimerLease } from '../../ports/recovery-store.ts';
@@ -84,8 +85,8 @@ async function handleError(step: Step, thrown: unknown): Promise<void> {
   await step.commit((t) => {
     if (isRollingBack(phase)) applyError(t, phase, { type, message, isTransient: isUnavailable(thrown) });
     else if (phase.name !== 'VerifyingSuccess') t.stop({ reason: 'internal_error', detail: `${type}: ${message}` });
-    else if (isUnavailable(thrown)) awaitVersion(t, phase, message);
-    else leaveUnverified(t, message);
+    else if (isUnavailable(thrown)) awaitVersion(t, phase, unverified(message));
+    else leaveUnverified(t, unverified(message));
   });
 }
 
@@ -109,11 +110,13 @@ async function verifySuccess(step: Step, phase: PhaseOf<'VerifyingSuccess'>): Pr
   const workload = await readDeployment(context.cluster, recovery.service, signal);
   const { container } = workload;
   if (container === undefined || !isReportedImage(container.image, recovery.report, context.policy)) {
-    const problem = container ? `the image is ${container.image}` : 'the application container is unclear';
+    const problem = container
+      ? ({ reason: 'success_not_running', detail: `the image is ${container.image}` } as const)
+      : unverified('the application container is unclear');
     return step.commit((t) => awaitVersion(t, phase, problem));
   }
   if (workload.desired === 0 || workload.isPaused) {
-    return step.commit((t) => leaveUnverified(t, 'the Deployment is paused or has no replicas'));
+    return step.commit((t) => leaveUnverified(t, unverified('the Deployment is paused or has no replicas')));
   }
   if (!isRolledOut(workload)) {
     const rolling = await withPods(context.cluster, workload, signal);

@@ -46,7 +46,9 @@ async function listSelected(
 /** Reads what a decision needs. Throws only if the signal aborts. */
 export async function readLive(cluster: Cluster, service: ServiceRef, signal: AbortSignal): Promise<WorkloadRead> {
   try {
-    return await withReplicaSets(cluster, await readDeployment(cluster, service, signal), signal);
+    const workload = await readDeployment(cluster, service, signal);
+    // The pods only explain the failure, so the decision can do without them.
+    return await withPods(cluster, workload, signal).catch(() => withReplicaSets(cluster, workload, signal));
   } catch (error) {
     signal.throwIfAborted();
     return { unreadable: asError(error).message };

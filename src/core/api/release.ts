@@ -7,7 +7,7 @@ const secretRef = optional(
 const path = optional(text('A folder in the source; default: its root.', { maxLength: 1024 }));
 
 const git = {
-  url: text('https://, ssh:// or file:// address of the repository.', { maxLength: 2048, minLength: 1 }),
+  url: text('https:// or ssh:// address of the repository.', { maxLength: 2048, minLength: 1 }),
   ref: optional(
     object(
       {

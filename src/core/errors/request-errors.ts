@@ -16,7 +16,11 @@ export const REQUEST_ERRORS = {
     status: 403,
     detail: 'Requests from web pages or to other hosts than localhost need credentials; set AUTH_TOKEN',
   },
-  scope_missing: { status: 403, detail: 'The sender lacks the scope of this endpoint; use other credentials' },
+  scope_missing: {
+    status: 403,
+    detail:
+      'The sender lacks the scope of this endpoint; use other credentials, such as AUTH_ADMIN_TOKEN for hold, release and reset',
+  },
   service_forbidden: {
     status: 403,
     detail:

@@ -19,6 +19,7 @@ const ACTIONS = {
   rollback_failed: false,
   rollback_unverified: false,
   rollback_reverted: false,
+  success_unverified: false,
   known_bad_added: true,
   hold_set: true,
   hold_released: true,

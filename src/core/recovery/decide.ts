@@ -6,6 +6,7 @@ import { backoff, type Policy } from './policy.ts';
 import type { Outcome } from './reasons.ts';
 import type { RollbackPlan } from './recovery.ts';
 import { FAILURE_CLASSES, type Report } from './report.ts';
+import { servesWithCurrentLabels } from './rollback-patch.ts';
 import { isKnownBad } from './service-history.ts';
 import { isReportedImage, previousVersion, type Target, tagOf, targetImage, versionOf } from './target.ts';
 import { templateDrift } from './template-drift.ts';
@@ -49,11 +50,13 @@ export function decide(situation: Situation, { live, isHealthy }: Observation): 
   return guardRollback(situation, { workload: live, plan, isHealthy }) ?? { plan };
 }
 
-/** The running version may be broken too, for example that of an earlier attempt. Then people must hear of the skip. */
+/** Notifies unless a rollback explains the skip: the sender may name versions wrongly, or the running one may be broken too. */
 function notRunning({ history, policy }: Situation, image: string): Outcome {
-  const detail = `the image is ${image}`;
-  if (!history.failed.includes(versionOf(image, policy))) return { reason: 'not_running', detail };
-  return { reason: 'not_running', detail: `${detail}, which has failed too`, severity: 'critical' };
+  const running = versionOf(image, policy);
+  const skip = { reason: 'not_running', detail: `the image is ${image}` } as const;
+  if (history.failed.includes(running))
+    return { ...skip, detail: `${skip.detail}, which has failed too`, severity: 'critical' };
+  return history.lastRollback?.to === running ? { ...skip, severity: 'none' } : skip;
 }
 
 function isRetried({ report, recovery: { id, phase }, history, policy }: Situation): boolean {
@@ -129,5 +132,13 @@ function planRollback(situation: Situation, { workload, container, target, trigg
     applier && `The next server-side apply by ${applier.name} needs --force-conflicts.`,
     isKnownBad(history, report.version, now) && `${report.version} was already known to be bad.`,
   ].filter((note) => typeof note === 'string');
-  return { id: `${recovery.id}@${now}`, uid: workload.metadata.uid, ...change, trigger, startedAt: now, notes };
+  return {
+    id: `${recovery.id}@${now}`,
+    uid: workload.metadata.uid,
+    ...change,
+    keepsPodLabels: servesWithCurrentLabels(workload, container.name, change.to.image),
+    trigger,
+    startedAt: now,
+    notes,
+  };
 }

@@ -54,7 +54,7 @@ export function checkOfProbes(probes: readonly ProbeResult[], quorum: Policy['he
   const detail = `${passed}/${called} pods answered 200 with {"status": "healthy"}`;
   if (passed >= (quorum === 'all' ? called : 1)) return { result: 'healthy', detail };
   if (probes.includes('unhealthy')) return { result: 'unhealthy', detail };
-  return { result: 'unreachable', detail: `${called - passed}/${called} pods did not answer; check HEALTH_CHECK_PORT` };
+  return { result: 'unreachable', detail: `${called - passed}/${called} pods did not answer` };
 }
 
 /** Adds a check to a verification. Three failed application checks in a row end it early; pods that aren't ready reset that count. */

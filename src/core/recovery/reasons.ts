@@ -27,7 +27,7 @@ export const REASONS = {
 
   out_of_order: skip('Ignored: a newer attempt or result was already reported'),
   stale_event: skip('Ignored: the event is too old'),
-  not_running: skip('Not rolled back: the failed version is not running'),
+  not_running: skip('Not rolled back: the failed version is not running', 'warning'),
   superseded: skip('Stopped: a newer deployment has taken over', 'warning'),
   known_bad: skip('Nothing done: this version is already known to be bad', 'warning'),
   run_succeeded: skip('Not retried: the run succeeded'),
@@ -36,7 +36,9 @@ export const REASONS = {
 
   failure_type_missing: warn('Nothing done: the event has no failure_type; add one'),
   failure_type_unknown: warn('Nothing done: the failure_type is unknown'),
-  missing_workflow_run_id: warn('Not retried: metadata.workflow_run_id is missing; add it to the event'),
+  missing_workflow_run_id: warn(
+    'Not retried: metadata.workflow_run_id is missing; add it to the event, or set MAX_RETRIES=0',
+  ),
   ci_not_configured: warn('Not retried: GitHub is not configured; set GITHUB_TOKEN and GITHUB_REPO'),
   ci_unavailable: warn('Not retried: GitHub stayed unavailable; re-run the workflow by hand'),
   run_never_completed: warn('Not retried: the run did not complete in time'),
@@ -57,7 +59,9 @@ export const REASONS = {
   environment: alert('Not rolled back: the environment failed, and an older version would not help'),
   migration: alert('Nothing done: a migration failed, and neither a retry nor the old version is known to be safe'),
   threshold_not_reached: alert('Not rolled back: the number of failures is not above ROLLBACK_THRESHOLD'),
-  no_previous_version: alert('Not rolled back: no previous version is known'),
+  no_previous_version: alert(
+    'Not rolled back: no previous version is known; name one with `convoy recovery rollback --to`',
+  ),
   live_unreadable: alert('Not rolled back: the Deployment cannot be read'),
   live_not_comparable: alert('Not rolled back: the running image has no tag to compare; send metadata.digest'),
   version_unmappable: alert('Not rolled back: the version is not a valid image tag'),
@@ -65,7 +69,7 @@ export const REASONS = {
     'Not rolled back: the application container is unclear; name it in the annotation recovery.convoy.kumodo.io/container',
   ),
   expired: alert('Nothing done: the failure is too old to act on'),
-  held: alert('Nothing done: the service is on hold; end the hold with `convoy recovery release`'),
+  held: alert('Nothing done: the service is on hold; use `convoy recovery retry` or `convoy recovery rollback`'),
   rollback_of_rollback: alert('Not rolled back: the running version is the one that the last rollback restored'),
   cooldown: alert('Not rolled back: this version was rolled back a moment ago and was deployed again'),
   circuit_open: alert('Rollbacks are paused for 15 minutes: many services failed at once; look for a common cause'),
@@ -87,6 +91,10 @@ export const REASONS = {
   rollback_unverified: alert('The previous image was restored, but its health could not be checked'),
   rollback_reverted: alert('The rollback was undone and is not repeated: the failed version is running again'),
   success_refuted: alert('The pipeline reported success, but the version does not work'),
+  success_unverified: alert('The pipeline reported success, but convoy could not verify it', 'info'),
+  success_not_running: warn(
+    'The pipeline reported success, but the version did not reach the cluster; exclude it as known-bad, or a rollback restores it',
+  ),
   internal_error: alert('Stopped by an internal error; please report it'),
 } as const;
 

@@ -13,6 +13,8 @@ export interface RollbackPlan {
   readonly container: string;
   readonly from: VersionedImage;
   readonly to: VersionedImage;
+  /** The target's pods still serve, with the current version labels. Changing the labels would replace them. */
+  readonly keepsPodLabels: boolean;
   readonly trigger: 'automatic' | 'manual' | 'forced';
   readonly startedAt: number;
   /** What the notification should mention. */

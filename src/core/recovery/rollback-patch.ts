@@ -1,10 +1,13 @@
 import { field, fieldAt, isMap, type JsonMap } from '../object/fields.ts';
+import type { KubernetesObject } from '../object/kubernetes-object.ts';
 import { selectorOf } from '../object/label-selector.ts';
 import type { Policy } from './policy.ts';
 import type { RollbackPlan } from './recovery.ts';
 import {
   containersOf,
+  imageOf,
   LAST_RECOVERY,
+  numberAt,
   STANDARD_VERSION_LABEL,
   templateOf,
   VERSION_LABEL,
@@ -39,9 +42,27 @@ export function rollbackPatch(workload: Workload, plan: RollbackPlan, policy: Po
     ...replaceImages(workload, plan, 'containers'),
     ...(policy.initContainers === 'same-image' ? replaceImages(workload, plan, 'initContainers') : []),
     ...setVersionLabels('/metadata/labels', field(own, 'labels'), to.version, workload),
-    ...setVersionLabels('/spec/template/metadata/labels', field(template, 'labels'), to.version, workload),
+    ...(plan.keepsPodLabels
+      ? []
+      : setVersionLabels('/spec/template/metadata/labels', field(template, 'labels'), to.version, workload)),
     ...setEntries('/metadata/annotations', field(own, 'annotations'), { [LAST_RECOVERY]: JSON.stringify(record) }),
   ];
+}
+
+/** Returns whether ready pods run the image with the version labels of the current template, as after `kubectl set image`. */
+export function servesWithCurrentLabels(
+  { deployment, replicaSets }: Workload,
+  container: string,
+  image: string,
+): boolean {
+  const labelOf = (owner: KubernetesObject, key: string): unknown =>
+    fieldAt(templateOf(owner), 'metadata', 'labels', key);
+  return replicaSets.some(
+    (replicaSet) =>
+      numberAt(replicaSet, 'status', 'readyReplicas') &&
+      imageOf(replicaSet, container) === image &&
+      [VERSION_LABEL, STANDARD_VERSION_LABEL].every((key) => labelOf(replicaSet, key) === labelOf(deployment, key)),
+  );
 }
 
 function test(path: string, value: unknown): Operation {

@@ -39,8 +39,10 @@ export interface ServiceHistory {
   hold?: string | undefined;
   /** The recovery of the latest failure. */
   lastFailure?: string;
-  /** Whether people were notified that successes can't be verified. */
-  isUnverifiable?: boolean;
+  /** Why the last success could not be verified. People were notified of it. */
+  unverifiedReason?: string | undefined;
+  /** The first recovery since the last success whose failure people were notified of. */
+  incident?: string | undefined;
   resets: number;
   /** Oldest first. */
   adminActions: readonly AuditRecord[];
@@ -103,7 +105,7 @@ export function clearFailures(history: ServiceHistory, version: string): void {
 
 export function markVerified(history: ServiceHistory, good: ServiceHistory['verified'][number]): void {
   history.verified = [good, ...without(history.verified, good.version)].slice(0, MAX_ENTRIES);
-  history.isUnverifiable = false;
+  history.unverifiedReason = undefined;
 }
 
 function without<One extends { readonly version: string }>(list: readonly One[], version: string): readonly One[] {
@@ -146,7 +148,7 @@ export function summarizeService(
   now: number,
 ): ServiceSummary {
   const { hold, heldRun, lastRollback } = history;
-  const holdReason = hold ?? (heldRun && `${heldRun.version} was rolled back, so its run is not retried`);
+  const holdReason = hold ?? (heldRun && `only the run of ${heldRun.version}, which was rolled back`);
   return {
     namespace: service.namespace,
     app_name: service.name,

@@ -61,10 +61,13 @@ function pushOf(payload: unknown, parent: string, urlFields: readonly string[]):
   return { urls, ref: asString(field(payload, 'ref')) || undefined };
 }
 
-async function sync({ onPush }: RouteContext, caller: Caller, push: Push) {
+async function sync({ onPush, log }: RouteContext, caller: Caller, push: Push) {
   caller.requireScope('push');
   if (onPush === undefined) return IGNORED;
-  return { ...ACKNOWLEDGED, releases: await onPush(push, (namespace) => caller.maySync(namespace)) };
+  const releases = await onPush(push, (namespace) => caller.maySync(namespace));
+  // Without the URLs: they may contain credentials.
+  log.info({ sender: caller.sender.name, releases }, 'received a push');
+  return { ...ACKNOWLEDGED, releases };
 }
 
 /** An organization's webhook also reports repositories that convoy has nothing to do with. */

@@ -61,5 +61,10 @@ export async function runAdmin(
   const namespace = await namespaceOf(flags, context);
   const path = `/admin${servicePath(namespace, app)}/${action}`;
   const service = await client.read<ServiceSummary>(path, 'held', { body: { reason: flags.reason } });
+  if (action === 'hold' && service.last_successful === null) {
+    await io.err(
+      `convoy: warning: ${namespace}/${app} has never reported a success; check the name and the namespace\n`,
+    );
+  }
   return io.out(format.kind === 'text' ? `${namespace}/${app} ${DONE[action]}\n` : await printValue(service, format));
 }

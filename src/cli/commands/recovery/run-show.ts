@@ -42,6 +42,7 @@ async function findApp(
 
 /** Prefers the given namespace if several use the id. */
 async function findDeployment(client: RecoveryClient, namespace: string, id: string): Promise<Report | undefined> {
+  if (id.includes('/')) return undefined;
   const trail = await readTrail(client, id);
   const record = trail.findLast((one) => one.namespace === namespace) ?? trail.at(-1);
   return record && findApp(client, record.namespace, record.deployment_name, id);

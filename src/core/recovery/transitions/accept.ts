@@ -145,10 +145,10 @@ function acceptSuccess(t: Transition, position: Position): void {
   }
   t.save('success');
   t.notify({ type: 'deployed', severity: 'info', reason: 'deployed', message: `Deployed ${version}`, previousVersion });
-  if (recovery.decision !== undefined && recovery.report.status !== 'success') {
-    const message = `${version} succeeded after an earlier failure`;
-    recovery.decision = { ...recovery.decision, reason: 'run_succeeded', message };
-    t.notify({ type: 'recovered', severity: 'info', reason: 'run_succeeded', message });
-  }
+  const recovered = { reason: 'run_succeeded', message: `${version} succeeded after an earlier failure` } as const;
+  if (recovery.decision !== undefined) recovery.decision = { ...recovery.decision, ...recovered };
+  const { incident: incidentId } = t.history;
+  if (incidentId !== undefined) t.notify({ type: 'recovered', severity: 'info', ...recovered, incidentId });
+  t.history.incident = undefined;
   t.enter({ name: 'VerifyingSuccess' });
 }

@@ -13,6 +13,7 @@ import type { Transition } from './transition.ts';
 /** How long a patch is repeated while the API server or an admission webhook is down. */
 const MAX_PATCH_DURATION = 15 * MINUTE;
 const MAX_PATCH_DELAY = MINUTE;
+const PROBE_HINT = 'check HEALTH_CHECK_PORT and HEALTH_CHECK_PATH, or set HEALTH_SOURCE=cel';
 
 /** An error that a step of a rollback threw. */
 export interface StepError {
@@ -129,8 +130,19 @@ export function applyHealth(
   } else {
     t.audit('health_check_failed', { ...details, error: result.failure });
     if (result.state === 'unverified') endUnverified(t, result.failure);
-    else failRollback(t, plan, 'unhealthy', result);
+    else
+      failRollback(
+        t,
+        plan,
+        'unhealthy',
+        isProbeUnproven(t, check) ? { failure: `${result.failure}; ${PROBE_HINT}`, cause: 'environment' } : result,
+      );
   }
+}
+
+/** A probe that has never passed for the service may be misconfigured, so it says nothing about a version. */
+function isProbeUnproven({ history }: Transition, { result }: HealthCheck): boolean {
+  return history.verified.length === 0 && (result === 'unhealthy' || result === 'unreachable');
 }
 
 function completeRollback(t: Transition, plan: RollbackPlan): void {

@@ -1,5 +1,6 @@
 import { newerDeployment } from '../guards.ts';
 import { addCheck, type HealthCheck } from '../health.ts';
+import { messageOf, type Outcome, REASONS } from '../reasons.ts';
 import type { PhaseOf } from '../recovery.ts';
 import { pollRollout, rolloutLimit } from '../rollout.ts';
 import { announce, clearFailures, markVerified, type Position } from '../service-history.ts';
@@ -23,7 +24,7 @@ export function recordSuccess(t: Transition, position: Position): void {
 }
 
 /** Waits for a successful version to show up on the cluster: a GitOps tool applies it after the pipeline has ended. */
-export function awaitVersion(t: Transition, phase: Verifying, problem: string): void {
+export function awaitVersion(t: Transition, phase: Verifying, problem: Outcome): void {
   const deadline = (phase.health ?? phase.rollout)?.deadline ?? t.report.receivedAt + t.policy.healthDeadline;
   if (newerDeployment(t) !== undefined || t.lastSuccessful !== t.report.version) t.finish();
   else if (t.now < deadline) t.enter(phase, t.policy.healthInterval);
@@ -37,7 +38,7 @@ export function applyClaimedRollout(t: Transition, phase: Verifying, workload: W
   const rollout = pollRollout(workload, phase.rollout ?? { since: now, deadline }, now);
   if (!('failure' in rollout)) t.enter({ name: 'VerifyingSuccess', rollout }, policy.rolloutPollInterval);
   else if (rollout.cause === 'version') refute(t, rollout.failure);
-  else leaveUnverified(t, rollout.failure);
+  else leaveUnverified(t, unverified(rollout.failure));
 }
 
 /** Applies a health check. A failed HTTP probe refutes nothing: the port or the path may be wrong. */
@@ -53,7 +54,7 @@ export function applyClaimedHealth(t: Transition, phase: Verifying, container: C
   } else if (check.result === 'degraded') {
     refute(t, result.failure);
   } else {
-    leaveUnverified(t, result.failure);
+    leaveUnverified(t, unverified(result.failure));
   }
 }
 
@@ -62,12 +63,17 @@ function refute(t: Transition, detail: string): void {
   t.stop({ reason: 'success_refuted', detail });
 }
 
-/** Keeps the version as a rollback target on the pipeline's word, and notifies once for the service. */
-export function leaveUnverified(t: Transition, problem: string): void {
-  if (!t.history.isUnverifiable) {
-    const message = `The success of ${t.report.version} could not be verified (${problem})`;
-    t.notify({ type: 'failed', severity: 'info', reason: 'success_unverified', message });
-  }
-  t.history.isUnverifiable = true;
+export function unverified(detail: string): Outcome {
+  return { reason: 'success_unverified', detail };
+}
+
+/** Keeps the version as a rollback target on the pipeline's word. Notifies once, until a success of the service is verified again. */
+export function leaveUnverified(t: Transition, problem: Outcome): void {
+  const { reason } = problem;
+  const message = messageOf(problem);
+  t.audit('success_unverified', { reason, message });
+  if (t.history.unverifiedReason !== reason)
+    t.notify({ type: 'failed', severity: REASONS[reason].severity ?? 'info', reason, message });
+  t.history.unverifiedReason = reason;
   t.finish();
 }

@@ -157,7 +157,7 @@ export class Transition implements Situation {
     };
   }
 
-  notify(what: Pick<Notification, 'type' | 'severity' | 'reason' | 'message' | 'version' | 'previousVersion'>): void {
+  notify(what: Omit<Notification, 'id' | 'at' | 'subject'>): void {
     const { recovery, report, now } = this;
     this.notifications.push({
       id: `${recovery.id}/${now}-${this.history.arrivals}-${recovery.step}/${what.reason}`,
@@ -200,7 +200,10 @@ export class Transition implements Situation {
     this.save(action === 'skip' && this.deployment?.status === 'rolled_back' ? 'rolled_back' : 'failed');
     if (action === 'alert') this.audit('manual_intervention_required', { reason, message });
     const severity = outcome.severity ?? REASONS[outcome.reason].severity ?? 'none';
-    if (severity !== 'none') this.notify({ type: 'failed', severity, reason, message });
+    if (severity !== 'none') {
+      this.history.incident ??= this.recovery.id;
+      this.notify({ type: 'failed', severity, reason, message, incidentId: this.history.incident });
+    }
     if (FAILURE_CLASSES.get(this.report.failureType) === 'build') forgetStart(this.history, this.recovery.id);
     this.finish();
   }
