@@ -82,9 +82,9 @@ function httpProxy() {
 }
 
 function recoveryConfig(settings: RecoverySettings, options: OperatorOptions, apiServer: Transport): RecoveryConfig {
-  const denied = blockListOf(options);
+  const denied = blockListOf(options) ?? localAddresses({ exceptLoopback: true });
   const apiServerAddress = process.env['KUBERNETES_SERVICE_HOST'] ?? '';
-  if (isIP(apiServerAddress)) denied?.addAddress(apiServerAddress, isIPv6(apiServerAddress) ? 'ipv6' : 'ipv4');
+  if (isIP(apiServerAddress)) denied.addAddress(apiServerAddress, isIPv6(apiServerAddress) ? 'ipv6' : 'ipv4');
   return {
     settings,
     denied,

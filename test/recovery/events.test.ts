@@ -69,6 +69,15 @@ describe('the retry budget', () => {
     expect(await world.fail('d', inRun('43'))).toMatchObject({ action: 'retry', retry_count: 1 });
   });
 
+  it('is charged once for several jobs of one attempt', async () => {
+    const world = await startWorld();
+    for (const deployment_id of ['a', 'b', 'c', 'd']) {
+      expect(await world.fail('v2', { ...IN_RUN, deployment_id })).toMatchObject({ retry_count: 1 });
+    }
+    await world.pass(MINUTE);
+    expect(world.rerunRequests).toBe(1);
+  });
+
   it('is separate for services that share a deployment id', async () => {
     const world = await startWorld();
     await world.report('in_progress', 'v2', IN_RUN);
@@ -94,6 +103,13 @@ describe('the order of events', () => {
     expect(await world.fail('v2', inRun('42', ago(world, MINUTE)))).toMatchObject({ reason: 'out_of_order' });
     await world.report('success', 'v1', inRun('41', ago(world, MINUTE)));
     expect(await world.engine.service(WEB)).toMatchObject({ last_successful: 'v3' });
+  });
+
+  it('a start that was sent before the failure arrives after it', async () => {
+    const world = await startWorld();
+    await world.fail('v2', { metadata: ago(world, 0) });
+    await world.report('in_progress', 'v2', { metadata: ago(world, MINUTE) });
+    expect(await world.status('v2')).toBe('failed');
   });
 
   it('a success from the future does not silence later failures', async () => {

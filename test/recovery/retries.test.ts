@@ -119,6 +119,13 @@ describe('a retry', () => {
     });
   });
 
+  it('is not requested from GitHub for a run of another CI system', async () => {
+    const world = await startWorld();
+    expect(await world.fail('v2', { metadata: { ...IN_RUN.metadata, provider: 'gitlab' } })).toMatchObject({
+      action: 'alert',
+    });
+  });
+
   it('alerts if the re-run never reports', async () => {
     const world = await startWorld();
     await world.fail('v2', IN_RUN);

@@ -258,6 +258,16 @@ describe('the target', () => {
     expect(await world.fail('v3')).toMatchObject({ previous_version: 'v2' });
   });
 
+  it('stays in the running repository, and is no ReplicaSet whose only deployment failed', async () => {
+    const world = await startWorld({ maxRetries: 0 });
+    await world.deploy('v0', { image: 'old.example.com/web:v0' });
+    await world.deploy('v1');
+    await world.fail('v1', { failure_type: 'network_failure' });
+    await world.deploy('v2');
+    await rollBack(world);
+    expect(imageOf(await world.admin.get(world.path()), 'web')).toBe(`${REPOSITORY}:v0`);
+  });
+
   it('is never a version that has failed since its success', async () => {
     const world = await startAtV2();
     await world.release('v2');

@@ -22,9 +22,11 @@ const LOCAL_V6 = [
  * The addresses that a tenant may not make the operator connect to. Private networks are none of them: clusters and Git servers are
  * there. IPv4 addresses written as IPv6 (`::ffff:127.0.0.1`) are matched as well.
  */
-export function localAddresses(): BlockList {
+export function localAddresses({ exceptLoopback = false } = {}): BlockList {
   const list = new BlockList();
-  for (const [network, prefix] of LOCAL_V4) list.addSubnet(network, prefix, 'ipv4');
+  for (const [network, prefix] of LOCAL_V4) {
+    if (!exceptLoopback || network !== '127.0.0.0') list.addSubnet(network, prefix, 'ipv4');
+  }
   for (const [network, prefix] of LOCAL_V6) list.addSubnet(network, prefix, 'ipv6');
   // The same behind a gateway from IPv6 to IPv4 (RFC 6052).
   for (const [network, prefix] of LOCAL_V4) list.addSubnet(`64:ff9b::${network}`, 96 + prefix, 'ipv6');

@@ -59,6 +59,11 @@ describe('a pod that is called directly', () => {
   it.each([
     ['a denied address', { denied: localAddresses() }, {}],
     ['a denied address in IPv6 form', { denied: localAddresses() }, { status: { podIP: '::ffff:127.0.0.1' } }],
+    [
+      'a metadata address',
+      { denied: localAddresses({ exceptLoopback: true }) },
+      { status: { podIP: '169.254.169.254' } },
+    ],
     ['a name as its address', {}, { status: { podIP: 'localhost' } }],
     ['an address outside the pod networks', { podCidrs: ['10.0.0.0/8'] }, {}],
     ['the host network', {}, { spec: { hostNetwork: true } }],

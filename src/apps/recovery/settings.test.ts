@@ -103,6 +103,7 @@ describe('invalid settings', () => {
     [{ POD_CIDRS: '10.0.0.0/8,10.0.0.0/33' }, 'each a network'],
     [{ RECOVERY_HEALTH_INTERVAL: '0' }, 'must be seconds'],
     [{ RECOVERY_MAX_RETRIES: '1' }, 'did you mean MAX_RETRIES?'],
+    [{ POLICY_FILE: 'planted.yaml' }, 'not supported'],
     [{ STRICT_MANA: 'true', RECOVERY_STRICT_MANA: 'false' }, 'unset one'],
   ])('%o is refused without its value', (environment, message) => {
     expect(() => read(environment)).toThrow(message);

@@ -27,6 +27,7 @@ export function readRecoverySettings(environment: Environment, readFile: ReadFil
     logging: reader.read(LOGGING),
   } as const;
   reader.rejectUnknown(PREFIX);
+  if (environment['POLICY_FILE']) reader.problems.push('POLICY_FILE is not supported; use RECOVERY_* variables');
   const problems = [...reader.problems, ...httpProblems(settings.http, environment)];
   if (problems.length === 0) return settings;
   const error = new ConvoyError('SettingsInvalid');

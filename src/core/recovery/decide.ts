@@ -1,4 +1,5 @@
 import { isTag } from '../object/image-reference.ts';
+import { MANAGED_BY_LABEL } from '../release/names.ts';
 import type { Need, Observation, Situation, WorkloadRead } from './evidence.ts';
 import { guardRetry, guardRollback, isBlocked, isRestoredVersion } from './guards.ts';
 import { imageManagers } from './owner.ts';
@@ -129,6 +130,7 @@ function planRollback(situation: Situation, { workload, container, target, trigg
   const notes = [
     versionOf(change.to.image, policy) !== target.version && `The image is ${change.to.image}.`,
     drift.length > 0 && `Not restored: ${drift.slice(0, MAX_NOTED_PATHS).join(', ')}${more}.`,
+    workload.metadata.labels[MANAGED_BY_LABEL] === 'Helm' && 'Helm still records the failed revision.',
     applier && `The next server-side apply by ${applier.name} needs --force-conflicts.`,
     isKnownBad(history, report.version, now) && `${report.version} was already known to be bad.`,
   ].filter((note) => typeof note === 'string');

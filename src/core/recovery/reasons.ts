@@ -39,7 +39,9 @@ export const REASONS = {
   missing_workflow_run_id: warn(
     'Not retried: metadata.workflow_run_id is missing; add it to the event, or set MAX_RETRIES=0',
   ),
-  ci_not_configured: warn('Not retried: GitHub is not configured; set GITHUB_TOKEN and GITHUB_REPO'),
+  ci_not_configured: warn(
+    'Not retried: retries need a run on GitHub, GITHUB_TOKEN and GITHUB_REPO; set them, or MAX_RETRIES=0',
+  ),
   ci_unavailable: warn('Not retried: GitHub stayed unavailable; re-run the workflow by hand'),
   run_never_completed: warn('Not retried: the run did not complete in time'),
   run_unreadable: warn('The re-run request got no response and the run cannot be read; check the run on GitHub'),

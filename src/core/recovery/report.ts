@@ -68,12 +68,14 @@ export function reportOf(event: DeploymentEvent, origin: Origin, { now, runId, a
   const sameVersion = previous?.version === event.version ? previous : undefined;
   const keepsRepository = previous?.origin.sender === origin.sender && !metadata['repository'];
   const repository = (keepsRepository ? previous.origin.repository : undefined) ?? origin.repository;
+  // The run id of another CI system would name an unrelated run on GitHub.
+  const isGitHub = /^github/i.test(asString(metadata['provider']) || 'github');
   return {
     deploymentId: event.deployment_id,
     version: event.version,
     status: event.status,
     failureType: event.failure_type || undefined,
-    origin: { sender: origin.sender, workflows: origin.workflows, repository },
+    origin: { sender: origin.sender, workflows: origin.workflows, repository: isGitHub ? repository : undefined },
     runId,
     attempt: statedAttempt ?? attempt,
     isAttemptKnown: statedAttempt !== undefined,

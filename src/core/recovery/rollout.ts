@@ -60,7 +60,7 @@ export function pollRollout(workload: Workload, progress: RolloutProgress, now: 
   }
   const problems = problemsOf(workload, progress);
   const broken = problems.find(({ cause }) => cause === 'version');
-  const brokenSince = broken && (progress.brokenSince ?? now);
+  const brokenSince = broken || isBetweenCrashes(workload) ? (progress.brokenSince ?? now) : undefined;
   if (broken && now - (brokenSince ?? now) > BROKEN_GRACE) return broken;
 
   const stalled = conditionsOf(workload).find(({ reason }) => reason === 'ProgressDeadlineExceeded');
@@ -68,6 +68,13 @@ export function pollRollout(workload: Workload, progress: RolloutProgress, now: 
   const isStalled = stalledPolls >= MAX_STALLED_POLLS || (asTime(stalled?.['lastUpdateTime']) ?? 0) >= progress.since;
   if (!isStalled && !isLate) return { ...progress, brokenSince, stalledPolls };
   return broken ?? problems[0] ?? { failure: 'the rollout did not finish in time', cause: 'version' };
+}
+
+/** A container in a crash loop runs for a moment after each back-off. That must not restart the grace period. */
+function isBetweenCrashes(workload: Workload): boolean {
+  return currentPods(workload)
+    .flatMap(containerStatusesOf)
+    .some((status) => field(status, 'ready') !== true && (numberAt(status, 'restartCount') ?? 0) > 1);
 }
 
 function problemsOf(workload: Workload, progress: RolloutProgress): readonly Failure[] {

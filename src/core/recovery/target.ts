@@ -10,7 +10,7 @@ import { imageOf, VERSION_LABEL, type Workload } from './workload.ts';
 /** A version to roll back to. */
 export interface Target {
   readonly version: string;
-  /** Default: the running repository with the version's tag. */
+  /** The exact reference, which is restored if it is in the running repository. */
   readonly image?: string | undefined;
 }
 
@@ -95,7 +95,9 @@ export function isReportedImage(image: string, report: Report, policy: Policy): 
 
 /** Returns the image to restore. Registry, port and repository stay; the tag is replaced and a digest is dropped. */
 export function targetImage(running: string, target: Target, policy: Policy): string {
-  return target.image ?? `${parseImage(running)?.repository ?? ''}:${tagOf(target.version, policy)}`;
+  const repository = parseImage(running)?.repository ?? '';
+  const isSameRepository = target.image !== undefined && parseImage(target.image)?.repository === repository;
+  return isSameRepository ? target.image : `${repository}:${tagOf(target.version, policy)}`;
 }
 
 export function isAllowedImage(image: string, { allowedRegistries }: Policy): boolean {

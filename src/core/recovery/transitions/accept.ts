@@ -57,6 +57,8 @@ function auditIgnored(t: Transition, reason: Reason): void {
 
 function isOutOfOrder({ report, recovery, history }: Transition, position: Position): boolean {
   if (report.attempt < recovery.attempt) return true;
+  const isStart = report.status === 'in_progress' || report.status === 'pending';
+  if (isStart && report.sentAt !== undefined && report.sentAt < (recovery.report.sentAt ?? 0)) return true;
   return history.announced.some(({ began, succeeded }) => {
     // The success of an older, overlapping run says nothing about a newer run's failure.
     if (report.status === 'failed' && isAfter(recovery.began, began)) return false;

@@ -23,10 +23,13 @@ export function acceptFailure(t: Transition): void {
     recovery.hasFailedMigration = false;
   }
   recovery.resets = history.resets;
-  recovery.retryCount += 1;
+  if (recovery.retryCount === 0 || !sharesPendingRetry(t)) recovery.retryCount += 1;
   history.lastFailure = recovery.id;
   const failureClass = FAILURE_CLASSES.get(report.failureType);
-  if (failureClass !== 'build' && failureClass !== 'environment') markFailed(history, report.version);
+  // A version that has worked stays a target if only its build or its environment fails.
+  const hasWorked =
+    t.lastSuccessful === report.version || history.verified.some(({ version }) => version === report.version);
+  if (!hasWorked || (failureClass !== 'build' && failureClass !== 'environment')) markFailed(history, report.version);
   if (failureClass === 'migration' && !(t.policy.rollbackMigrations && report.reversible))
     recovery.hasFailedMigration = true;
   t.previousVersion ??= previousVersion(t)?.version;
@@ -42,6 +45,13 @@ export function acceptFailure(t: Transition): void {
   // The replica that accepts the event decides it. The timer fires only if that takes too long.
   t.enter({ name: 'Deciding' }, t.policy.decisionDeadline);
   applyDecision(t, {});
+}
+
+/** Returns whether the failure is that of another job of the attempt that is about to be re-run. One re-run costs one retry. */
+function sharesPendingRetry({ report, recovery, policy }: Transition): boolean {
+  const pending = recovery.report;
+  if (policy.eventIdentity === 'every' || recovery.phase.name !== 'RetryWaiting') return false;
+  return report.attempt === pending.attempt && (report.isAttemptKnown || report.deploymentId !== pending.deploymentId);
 }
 
 /** Answers a failure with a skip and leaves the deployment state as it is. */
