@@ -42,6 +42,8 @@ export class DirectCluster extends ObjectApiCluster {
   readonly calls: DirectCall[] = [];
   /** Runs before each call; throws, or waits. */
   fault: (call: DirectCall, signal: AbortSignal | undefined) => void | Promise<void> = () => {};
+  /** Plural names of the resources whose watches drop their events, so that caches go stale. */
+  stale: readonly string[] = [];
   readonly #store: ObjectApi;
   readonly #clock: Clock;
   readonly #streams = new Set<(error: Error) => void>();
@@ -110,7 +112,9 @@ export class DirectCluster extends ObjectApiCluster {
     const stop = watchObjects(this.#store, this.#resource(path), queryOf(path, options), AS_OBJECT, (ms, run) =>
       this.#after(ms, run),
     ).start(
-      (line) => stream.push(line),
+      (line) => {
+        if (!this.stale.includes(path.type.resource)) stream.push(line);
+      },
       () => stream.end(),
     );
     const cut = (error: Error): void => stream.end(error);

@@ -74,6 +74,19 @@ describe('rules', () => {
     expect([...world.services(), condition()]).toEqual(['db Deployed 1.0.0', 'web Deployed 1.0.0', VALID]);
   });
 
+  it('for versions that are not served are logged in one line for all services', async () => {
+    world = await deployedWorld();
+    world.rules('unserved', `${TWO}${TWO}`.replaceAll('group: apps', 'group: example.com'));
+    await world.pass(10_000);
+    world.forget();
+    // One resync.
+    await world.pass(340_000);
+    expect(world.debugLines.filter((line) => line.startsWith('verifier'))).toEqual([
+      'verifier: API versions not served by target cluster: example.com/v1/Deployment',
+    ]);
+    expect(world.services()).toEqual(['db Deployed 1.0.0', 'web Deployed 1.0.0']);
+  });
+
   it('of another namespace do not count', async () => {
     world = await deployedWorld();
     world.put({ kind: 'Namespace', metadata: { name: 'other' } });

@@ -34,6 +34,8 @@ export interface OperatorProcessOptions {
   readonly downgradeAfter?: number;
   /** Gets what the controllers warn of. */
   readonly warnings: string[];
+  /** Receives the messages of the level debug. */
+  readonly debugLines: string[];
   readonly events: HappenedEvent[];
 }
 
@@ -89,6 +91,7 @@ export class OperatorProcess {
       clock,
       systemNamespace,
       warnings,
+      debugLines,
       events,
       plan = false,
       observes = false,
@@ -120,7 +123,11 @@ export class OperatorProcess {
       clusterDeployments: informer(CLUSTER_DEPLOYMENTS),
       multiClusterServices: informer(MULTI_CLUSTER_SERVICES),
     };
-    const log: Logger = { ...NO_LOG, warn: ({ error }, message) => void warnings.push(`${message}: ${error}`) };
+    const log: Logger = {
+      ...NO_LOG,
+      debug: (_, message) => void debugLines.push(message),
+      warn: ({ error }, message) => void warnings.push(`${message}: ${error}`),
+    };
     const controller = serviceControllers(controllerContext(clock, { log }), {
       home,
       informers,

@@ -50,6 +50,8 @@ export class ServiceWorld {
   readonly sandbox: K0rdentWorld;
   /** What the controller warned of. */
   readonly warnings: string[] = [];
+  /** The debug log since the last `forget`. */
+  readonly debugLines: string[] = [];
   readonly events: HappenedEvent[] = [];
   /** Clusters apart from the management cluster, by the server of their kubeconfig. */
   readonly #sandboxes = new Map<string, K0rdentWorld>();
@@ -151,6 +153,7 @@ export class ServiceWorld {
   /** Forgets the operator's calls, and what was reported. */
   forget(): void {
     this.#statuses.length = 0;
+    this.debugLines.length = 0;
     for (const { calls } of this.#process.clients) calls.length = 0;
   }
 
@@ -266,6 +269,7 @@ export class ServiceWorld {
       findApi: (server) => this.#sandboxOf(server).api,
       systemNamespace: SYSTEM,
       warnings: this.warnings,
+      debugLines: this.debugLines,
       events: this.events,
     });
   }

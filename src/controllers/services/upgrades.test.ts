@@ -74,6 +74,15 @@ describe('an upgrade', () => {
     ]);
   });
 
+  it('is not stamped from a stale cache that has only the old, healthy pods', async () => {
+    world = await deployedWorld();
+    world.clusterOf('prod').stale = ['deployments', 'pods'];
+    world.ask([{ template: 'web-3.0.0', helmOptions: { atomic: false } }, 'db-1.0.0']);
+    await world.pass(60_000);
+    expect(isProvisioned()).toBe(true);
+    expect(world.reports()).toEqual(REPORTS.slice(0, 1));
+  });
+
   it('that Helm gives up is Failed with the cause, and leaves its neighbours Deployed; the corrected one is deployed', async () => {
     world = await deployedWorld();
     world.ask([{ template: 'web-3.0.0', helmOptions: { timeout: '30s' } }, 'db-1.0.0']);
