@@ -151,6 +151,52 @@ describe('shards', () => {
     expect(a.shards.acting).toEqual([0, 1]);
     expect(a.errors).toContain('connection refused');
   });
+
+  it('are let go 7 s after the last renewal was sent, however late its answer came', async () => {
+    const { clock, cluster, replica } = start(1);
+    const a = replica('a');
+    await clock.advance(1000);
+    cluster.fault = async ({ verb, moment }) => {
+      if (verb === 'update' && moment === 'after') await clock.sleep(1500);
+    };
+    await clock.advance(2600);
+    cluster.down = true;
+    // The renewal was sent at 2 s and answered at 3.5 s.
+    await clock.advance(5399);
+    expect(a.shards.acting).toEqual([0]);
+    await clock.advance(1);
+    expect(a.shards.acting).toEqual([]);
+  });
+
+  it('are kept after a lost answer, and after another client labels the lease', async () => {
+    const { clock, cluster, replica } = start(1);
+    const lease = { ...leasesIn('system'), name: 'convoy-shard-0' };
+    const a = replica('a');
+    const isLost = (): boolean => a.shards.acting.length === 0;
+    await clock.advance(1000);
+    cluster.fault = ({ verb, moment }) => {
+      if (verb === 'update' && moment === 'after') throw new TransportError('timeout', 'no answer');
+    };
+    await clock.advance(1500);
+    cluster.fault = () => {};
+    await clock.advanceUntil(isLost, 20_000);
+    expect(isLost()).toBe(false);
+    await cluster.patch(lease, 'merge', { metadata: { labels: { x: 'y' } } });
+    await clock.advanceUntil(isLost, 60_000);
+    expect(isLost()).toBe(false);
+    expect(a.errors).toContain('no answer');
+    expect(await cluster.get(lease)).toMatchObject({ metadata: { labels: { x: 'y' } } });
+  });
+
+  it('stay with their holder when a replica stops that waits for one', async () => {
+    const { clock, replica } = start(1);
+    const a = replica('a');
+    await clock.advance(1000);
+    const b = replica('b');
+    await clock.advance(10_000);
+    await Promise.all([b.stop(), clock.advance(1)]);
+    expect(sizes(a, b)).toEqual([1, 0]);
+  });
 });
 
 type Happening =
