@@ -274,7 +274,7 @@ describe('convoy service explain', () => {
     const { out } = await service('explain', 'prod');
 
     expect(out).toMatch(
-      /^apps\/web: Deployed, because\n {2}- ServiceTemplateChain web has no upgrade path from web-1\.0\.0/,
+      /^apps\/web: Deployed, but\n {2}- ServiceTemplateChain web has no upgrade path from web-1\.0\.0/,
     );
   });
 

@@ -51,6 +51,7 @@ function chooseServices(
 
 function textOf({ key, state, causes }: ExplainedService): string {
   const lines = causes.flatMap(({ cause, next }) => [`  - ${oneLine(cause)}`, `    ${oneLine(next)}`]);
-  const title = `${key}: ${state}${causes.length === 0 ? ', waits for nothing' : ', because'}`;
+  const conjunction = state === 'Deployed' ? 'but' : 'because';
+  const title = `${key}: ${state}, ${causes.length === 0 ? 'waits for nothing' : conjunction}`;
   return `${[title, ...lines].join('\n')}\n`;
 }
