@@ -69,6 +69,15 @@ describe('the retry budget', () => {
     expect(await world.fail('d', inRun('43'))).toMatchObject({ action: 'retry', retry_count: 1 });
   });
 
+  it('is charged once for several jobs of one attempt', async () => {
+    const world = await startWorld();
+    for (const deployment_id of ['a', 'b', 'c', 'd']) {
+      expect(await world.fail('v2', { ...IN_RUN, deployment_id })).toMatchObject({ retry_count: 1 });
+    }
+    await world.pass(MINUTE);
+    expect(world.rerunRequests).toBe(1);
+  });
+
   it('is separate for services that share a deployment id', async () => {
     const world = await startWorld();
     await world.report('in_progress', 'v2', IN_RUN);
@@ -94,6 +103,13 @@ describe('the order of events', () => {
     expect(await world.fail('v2', inRun('42', ago(world, MINUTE)))).toMatchObject({ reason: 'out_of_order' });
     await world.report('success', 'v1', inRun('41', ago(world, MINUTE)));
     expect(await world.engine.service(WEB)).toMatchObject({ last_successful: 'v3' });
+  });
+
+  it('a start that was sent before the failure arrives after it', async () => {
+    const world = await startWorld();
+    await world.fail('v2', { metadata: ago(world, 0) });
+    await world.report('in_progress', 'v2', { metadata: ago(world, MINUTE) });
+    expect(await world.status('v2')).toBe('failed');
   });
 
   it('a success from the future does not silence later failures', async () => {
@@ -183,5 +199,48 @@ describe('the order of events', () => {
     await reading.promise;
     await world.pass(MINUTE);
     expect([(await answer).status, await world.status('v2')]).toEqual(['accepted', 'rolled_back']);
+  });
+});
+
+describe('a broken version is not left running in silence', () => {
+  it('if a newer run fails to build', async () => {
+    const world = await startAtV2();
+    await world.report('in_progress', 'v2');
+    await world.report('in_progress', 'v3');
+    await world.fail('v3', { failure_type: 'build_failure' });
+    expect(await world.fail('v2')).toMatchObject({ action: 'rollback' });
+  });
+
+  it('if its failure is delivered after the success of an older run', async () => {
+    const world = await startWorld();
+    await world.report('in_progress', 'v1', inRun('41', ago(world, 3 * MINUTE)));
+    await world.report('success', 'v1', inRun('41', ago(world, 0)));
+    expect(await world.fail('v2', inRun('42', ago(world, MINUTE)))).toMatchObject({ action: 'retry' });
+  });
+
+  it('if the last re-run fails before it deploys', async () => {
+    const world = await startAtV2({ maxRetries: 1 });
+    await world.fail('v2', IN_RUN);
+    await world.pass(MINUTE);
+    await world.fail('v2b', IN_RUN);
+    expect(await world.notices()).toMatchObject([{ reason: 'not_running', severity: 'critical' }]);
+  });
+
+  it('if the re-run starts and then dies', async () => {
+    const world = await startWorld();
+    await world.fail('v2', IN_RUN);
+    await world.pass(MINUTE);
+    await world.report('in_progress', 'v2');
+    await world.pass(7 * HOUR, HOUR);
+    expect(await world.notices()).toMatchObject([{ reason: 'rerun_never_reported' }]);
+  });
+
+  it('if it comes back after a second job has reported it', async () => {
+    const world = await startAtV2();
+    await world.fail('v2');
+    await world.pass(MINUTE);
+    await world.fail('v2', { failure_type: 'timeout' });
+    await world.deploy('v2');
+    expect(await world.notices()).toMatchObject([{ type: 'rolledBack' }, { reason: 'rollback_reverted' }]);
   });
 });

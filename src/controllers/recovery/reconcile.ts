@@ -12,6 +12,7 @@ import {
   applyClaimedRollout,
   awaitVersion,
   leaveUnverified,
+  unverified,
 } from '../../core/recovery/transitions/success.ts';
 import { isUnavailable } from '../../ports/errors.ts';
 import { StoreError, type TimerLease } from '../../ports/recovery-store.ts';
@@ -54,7 +55,7 @@ async function act(step: Step): Promise<void> {
   const { phase } = step.recovery;
   switch (phase.name) {
     case 'Deciding':
-      return decide(step);
+      return observeAndDecide(step);
     case 'RetryWaiting':
       return retry(step, phase);
     case 'RetryIssued':
@@ -84,22 +85,23 @@ async function handleError(step: Step, thrown: unknown): Promise<void> {
   await step.commit((t) => {
     if (isRollingBack(phase)) applyError(t, phase, { type, message, isTransient: isUnavailable(thrown) });
     else if (phase.name !== 'VerifyingSuccess') t.stop({ reason: 'internal_error', detail: `${type}: ${message}` });
-    else if (isUnavailable(thrown)) awaitVersion(t, phase, message);
-    else leaveUnverified(t, message);
+    else if (isUnavailable(thrown)) awaitVersion(t, phase, unverified(message));
+    else leaveUnverified(t, unverified(message));
   });
 }
 
 /** Decides a failure, and reads from the cluster only what the decision asks for. */
-async function decide(step: Step, observed: Observation = {}): Promise<void> {
-  const {
-    context,
-    recovery: { service, report },
-    signal,
-  } = step;
+async function observeAndDecide(step: Step, observed: Observation = {}): Promise<void> {
+  const { context, recovery, signal } = step;
   const missing = await step.commit((t) => applyDecision(t, observed));
-  if (missing?.need === 'live') await decide(step, { live: await readLive(context.cluster, service, signal) });
-  else if (missing)
-    await decide(step, { ...observed, isHealthy: await isRunningHealthy(context, service, report, signal) });
+  if (missing === undefined) return;
+  if (missing.need === 'live')
+    return observeAndDecide(step, { live: await readLive(context.cluster, recovery.service, signal) });
+  const health = await isRunningHealthy(context, recovery, signal).then(
+    (isHealthy) => ({ isHealthy }),
+    (error: unknown) => ({ live: { unreadable: asError(error).message } }),
+  );
+  return observeAndDecide(step, { ...observed, ...health });
 }
 
 /** Checks a version that a pipeline reported as successful, because later rollbacks rely on it. */
@@ -108,11 +110,13 @@ async function verifySuccess(step: Step, phase: PhaseOf<'VerifyingSuccess'>): Pr
   const workload = await readDeployment(context.cluster, recovery.service, signal);
   const { container } = workload;
   if (container === undefined || !isReportedImage(container.image, recovery.report, context.policy)) {
-    const problem = container ? `the image is ${container.image}` : 'the application container is unclear';
+    const problem = container
+      ? ({ reason: 'success_not_running', detail: `the image is ${container.image}` } as const)
+      : unverified('the application container is unclear');
     return step.commit((t) => awaitVersion(t, phase, problem));
   }
   if (workload.desired === 0 || workload.isPaused) {
-    return step.commit((t) => leaveUnverified(t, 'the Deployment is paused or has no replicas'));
+    return step.commit((t) => leaveUnverified(t, unverified('the Deployment is paused or has no replicas')));
   }
   if (!isRolledOut(workload)) {
     const rolling = await withPods(context.cluster, workload, signal);

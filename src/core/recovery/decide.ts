@@ -1,11 +1,13 @@
 import { isTag } from '../object/image-reference.ts';
-import type { Need, Observation, Situation } from './evidence.ts';
-import { guardRetry, guardRollback, isBlocked } from './guards.ts';
+import { MANAGED_BY_LABEL } from '../release/names.ts';
+import type { Need, Observation, Situation, WorkloadRead } from './evidence.ts';
+import { guardRetry, guardRollback, isBlocked, isRestoredVersion } from './guards.ts';
 import { imageManagers } from './owner.ts';
 import { backoff, type Policy } from './policy.ts';
 import type { Outcome } from './reasons.ts';
 import type { RollbackPlan } from './recovery.ts';
 import { FAILURE_CLASSES, type Report } from './report.ts';
+import { servesWithCurrentLabels } from './rollback-patch.ts';
 import { isKnownBad } from './service-history.ts';
 import { isReportedImage, previousVersion, type Target, tagOf, targetImage, versionOf } from './target.ts';
 import { templateDrift } from './template-drift.ts';
@@ -20,7 +22,7 @@ export function decide(situation: Situation, { live, isHealthy }: Observation): 
   const { report, recovery, policy } = situation;
   const failureClass = FAILURE_CLASSES.get(report.failureType);
   if (failureClass === undefined) return { reason: 'failure_type_unknown', detail: report.failureType };
-  if (failureClass === 'migration' && !(policy.rollbackMigrations && report.reversible)) return { reason: 'migration' };
+  if (recovery.hasFailedMigration) return { reason: 'migration' };
 
   if (recovery.retryCount <= policy.maxRetries && isRetried(situation)) {
     if (report.runId === undefined) return { reason: 'missing_workflow_run_id' };
@@ -43,11 +45,20 @@ export function decide(situation: Situation, { live, isHealthy }: Observation): 
   if (!isTag(tagOf(report.version, policy))) return { reason: 'version_unmappable', detail: report.version };
   const isRunning = isReportedImage(container.image, report, policy);
   if (isRunning === undefined) return { reason: 'live_not_comparable', detail: container.image };
-  if (!isRunning) return { reason: 'not_running', detail: `the image is ${container.image}` };
+  if (!isRunning) return notRunning(situation, container.image);
 
   if (isHealthy === undefined && policy.onConflict.includes(report.failureType ?? '')) return { need: 'isHealthy' };
   const plan = planRollback(situation, { workload: live, container, target, trigger: 'automatic' });
   return guardRollback(situation, { workload: live, plan, isHealthy }) ?? { plan };
+}
+
+/** Notifies unless a rollback explains the skip: the sender may name versions wrongly, or the running one may be broken too. */
+function notRunning({ history, policy }: Situation, image: string): Outcome {
+  const running = versionOf(image, policy);
+  const skip = { reason: 'not_running', detail: `the image is ${image}` } as const;
+  if (history.failed.includes(running))
+    return { ...skip, detail: `${skip.detail}, which has failed too`, severity: 'critical' };
+  return history.lastRollback?.to === running ? { ...skip, severity: 'none' } : skip;
 }
 
 function isRetried({ report, recovery: { id, phase }, history, policy }: Situation): boolean {
@@ -68,14 +79,19 @@ export function decideStale({ report, policy }: Situation, { live }: Observation
   if (live === undefined) return { need: 'live' };
   const image = 'unreadable' in live ? undefined : live.container?.image;
   if (image === undefined || !isReportedImage(image, report, policy)) return { reason: 'stale_event' };
-  return { reason: 'stale_event', action: 'alert', detail: 'but the failed version is still running' };
+  return {
+    reason: 'stale_event',
+    action: 'alert',
+    severity: 'critical',
+    detail: 'but the failed version is still running',
+  };
 }
 
 /** Decides about a rollback that a person asks for. */
 export function decideManual(
   situation: Situation,
   { version, force }: ManualRollback,
-  live: Required<Observation>['live'],
+  live: WorkloadRead,
 ): { readonly plan: RollbackPlan } | Outcome {
   if (isBlocked(situation)) return { reason: 'recovery_in_progress' };
   if ('unreadable' in live) return { reason: 'live_unreadable', detail: live.unreadable };
@@ -86,6 +102,10 @@ export function decideManual(
   const target = version === undefined ? previousVersion(situation, live) : { version };
   if (target === undefined) return { reason: 'no_previous_version' };
   const plan = planRollback(situation, { workload: live, container, target, trigger: force ? 'forced' : 'manual' });
+  // A request that is sent twice must not go back two versions.
+  if (version === undefined && !force && isRestoredVersion(situation, { workload: live, plan })) {
+    return { reason: 'rollback_of_rollback', detail: 'name a version to go back further' };
+  }
   return guardRollback(situation, { workload: live, plan }) ?? { plan };
 }
 
@@ -111,8 +131,17 @@ function planRollback(situation: Situation, { workload, container, target, trigg
   const notes = [
     versionOf(change.to.image, policy) !== target.version && `The image is ${change.to.image}.`,
     drift.length > 0 && `Not restored: ${drift.slice(0, MAX_NOTED_PATHS).join(', ')}${more}.`,
+    workload.metadata.labels[MANAGED_BY_LABEL] === 'Helm' && 'Helm still records the failed revision.',
     applier && `The next server-side apply by ${applier.name} needs --force-conflicts.`,
     isKnownBad(history, report.version, now) && `${report.version} was already known to be bad.`,
   ].filter((note) => typeof note === 'string');
-  return { id: `${recovery.id}@${now}`, uid: workload.metadata.uid, ...change, trigger, startedAt: now, notes };
+  return {
+    id: `${recovery.id}@${now}`,
+    uid: workload.metadata.uid,
+    ...change,
+    keepsPodLabels: servesWithCurrentLabels(workload, container.name, change.to.image),
+    trigger,
+    startedAt: now,
+    notes,
+  };
 }

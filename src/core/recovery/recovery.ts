@@ -13,6 +13,8 @@ export interface RollbackPlan {
   readonly container: string;
   readonly from: VersionedImage;
   readonly to: VersionedImage;
+  /** The target's pods still serve, with the current version labels. Changing the labels would replace them. */
+  readonly keepsPodLabels: boolean;
   readonly trigger: 'automatic' | 'manual' | 'forced';
   readonly startedAt: number;
   /** What the notification should mention. */
@@ -72,6 +74,10 @@ export interface Recovery {
   report: Report;
   /** A failure that arrived during the rollback and is decided after it. */
   queued?: Report | undefined;
+  /** Set when a rollback completes, so that further events only interrupt the watch. */
+  watch?: PhaseOf<'Watching'> | undefined;
+  /** A migration of this run has failed. No later failure of another type is retried or rolled back. */
+  hasFailedMigration?: boolean;
   /** Failures so far. */
   retryCount: number;
   /** The newest attempt that was reported or requested. */

@@ -60,7 +60,7 @@ export function pollRollout(workload: Workload, progress: RolloutProgress, now: 
   }
   const problems = problemsOf(workload, progress);
   const broken = problems.find(({ cause }) => cause === 'version');
-  const brokenSince = broken && (progress.brokenSince ?? now);
+  const brokenSince = broken || isBetweenCrashes(workload) ? (progress.brokenSince ?? now) : undefined;
   if (broken && now - (brokenSince ?? now) > BROKEN_GRACE) return broken;
 
   const stalled = conditionsOf(workload).find(({ reason }) => reason === 'ProgressDeadlineExceeded');
@@ -70,18 +70,26 @@ export function pollRollout(workload: Workload, progress: RolloutProgress, now: 
   return broken ?? problems[0] ?? { failure: 'the rollout did not finish in time', cause: 'version' };
 }
 
+/** A container in a crash loop runs for a moment after each back-off. That must not restart the grace period. */
+function isBetweenCrashes(workload: Workload): boolean {
+  return currentPods(workload)
+    .flatMap(containerStatusesOf)
+    .some((status) => field(status, 'ready') !== true && (numberAt(status, 'restartCount') ?? 0) > 1);
+}
+
 function problemsOf(workload: Workload, progress: RolloutProgress): readonly Failure[] {
   const problems = conditionsOf(workload)
     .filter(({ type, status }) => type === 'ReplicaFailure' && status === 'True')
     .map(({ message }): Failure => ({ failure: `pods cannot be created: ${asString(message)}`, cause: 'environment' }));
   for (const pod of currentPods(workload)) {
     const { name } = readMetadata(pod);
-    if (!fieldAt(pod, 'spec', 'nodeName'))
-      problems.push({ failure: `pod ${name} is not scheduled`, cause: 'environment' });
     for (const status of containerStatusesOf(pod)) {
       const problem = containerProblem(status, progress.brokenSince !== undefined);
       if (problem) problems.push({ ...problem, failure: `pod ${name}: ${problem.failure}` });
     }
+    // No node, network or volume.
+    if (fieldAt(pod, 'status', 'phase') === 'Pending')
+      problems.push({ failure: `pod ${name} is still Pending`, cause: 'environment' });
   }
   return problems;
 }

@@ -32,7 +32,7 @@ export interface ServiceHistory {
   /** The recovery whose rollback is running. `until` frees the service if that recovery is lost. */
   rollingBack?: { readonly recoveryId: string; readonly until: number } | undefined;
   lastRollback?: { readonly from: string; readonly to: string; readonly at: number } | undefined;
-  /** Rollbacks until this time are history: another version has succeeded since, or an operator reset the service. */
+  /** When a new version last succeeded, or an operator reset the service. A version that was restored earlier may be rolled back again. */
   settledAt: number;
   /** The run that was rolled back. It isn't retried until another version is reported. */
   heldRun?: { readonly recoveryId: string; readonly version: string } | undefined;
@@ -40,8 +40,10 @@ export interface ServiceHistory {
   hold?: string | undefined;
   /** The recovery of the latest failure. */
   lastFailure?: string;
-  /** Whether people were notified that successes can't be verified. */
-  isUnverifiable?: boolean;
+  /** Why the last success could not be verified. People were notified of it. */
+  unverifiedReason?: string | undefined;
+  /** The first recovery since the last success whose failure people were notified of. */
+  incident?: string | undefined;
   resets: number;
   /** Oldest first. */
   adminActions: readonly AuditRecord[];
@@ -87,6 +89,11 @@ export function announce(history: ServiceHistory, announcement: Announcement): v
   history.announced = [announcement, ...others].slice(0, MAX_ENTRIES);
 }
 
+/** Forgets a deployment that ended before it changed anything, so that it supersedes no other. */
+export function forgetStart(history: ServiceHistory, id: string): void {
+  history.announced = history.announced.filter(({ recoveryId, succeeded }) => recoveryId !== id || succeeded);
+}
+
 export function isKnownBad(history: ServiceHistory, version: string, now: number): boolean {
   return history.knownBad.some((bad) => bad.version === version && now - bad.at < KNOWN_BAD_TTL);
 }
@@ -108,7 +115,7 @@ export function clearFailures(history: ServiceHistory, version: string): void {
 
 export function markVerified(history: ServiceHistory, good: ServiceHistory['verified'][number]): void {
   history.verified = [good, ...without(history.verified, good.version)].slice(0, MAX_ENTRIES);
-  history.isUnverifiable = false;
+  history.unverifiedReason = undefined;
 }
 
 function without<One extends { readonly version: string }>(list: readonly One[], version: string): readonly One[] {
@@ -151,7 +158,7 @@ export function summarizeService(
   now: number,
 ): ServiceSummary {
   const { hold, heldRun, lastRollback } = history;
-  const holdReason = hold ?? (heldRun && `${heldRun.version} was rolled back, so its run is not retried`);
+  const holdReason = hold ?? (heldRun && `only the run of ${heldRun.version}, which was rolled back`);
   return {
     namespace: service.namespace,
     app_name: service.name,
