@@ -19,6 +19,8 @@ describe.each(STORES)('on %s, after the clock is set back a day', (store) => {
     const stamp = { metadata: { timestamp: new Date(world.clock.now()).toISOString() } };
     await world.report('success', 'v2', stamp);
     await world.deploy('v3');
+    // The simulated cluster shares the clock, so it must be idle at the step.
+    await world.pass(MINUTE);
     await world.clock.advance(-DAY);
     await world.fail('v3', stamp);
     await world.pass(MINUTE);
