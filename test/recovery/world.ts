@@ -70,11 +70,13 @@ export class World {
   readonly admin: DirectCluster;
   readonly events: HappenedEvent[] = [];
   readonly options: RecoveryOptions;
+  readonly #sandbox: Sandbox;
   engine: RecoveryEngine;
   probe: PodProbe = async () => 'healthy';
 
   constructor({ clock, sandbox, github, store }: Parts, policy: Policy) {
     this.clock = clock;
+    this.#sandbox = sandbox;
     this.github = github;
     this.store = store;
     this.cluster = new DirectCluster(sandbox.api, clock);
@@ -110,7 +112,14 @@ export class World {
   async pass(ms: number, step = SECOND): Promise<void> {
     await this.drain();
     for (let left = ms; left > 0; left -= step) {
-      await this.clock.advance(Math.min(step, left));
+      await this.clock.advanceUntil(
+        () => {
+          // Left alone, the simulation works in slices of real time and would fall behind on a busy machine.
+          this.#sandbox.settle();
+          return false;
+        },
+        Math.min(step, left),
+      );
       await this.drain();
     }
   }
