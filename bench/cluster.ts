@@ -4,11 +4,10 @@
  */
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
-import { readFileSync, writeFileSync } from 'node:fs';
-import { cpus } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import type { Figure } from './cluster/figure.ts';
+import { printFigure, writeFigures } from './cluster/report.ts';
 
 const CASES = ['reads', 'list', 'events', 'idle-watches', 'restart'];
 
@@ -21,31 +20,13 @@ async function figuresOf(name: string): Promise<readonly Figure[]> {
   return told[0];
 }
 
-function verdict({ met }: Figure): string {
-  if (met === undefined) return '';
-  return met ? 'PASS' : 'FAIL';
-}
-
-function writeResults(figures: readonly Figure[]): void {
-  const file = join(import.meta.dirname, 'README.md');
-  const machine = `Node ${process.versions.node}, ${process.platform} ${process.arch}, ${cpus().length} processors (${cpus()[0]?.model}), shared with other work.`;
-  const rows = figures.map((figure) => `| ${figure.what} | ${figure.goal} | ${figure.measured} | ${verdict(figure)} |`);
-  const table = [machine, '', '| figure | goal | measured | |', '|---|---|---|---|', ...rows].join('\n');
-  const [begin, end] = ['<!-- cluster: written by npm run bench:cluster -- --write -->', '<!-- end of cluster -->'];
-  const text = readFileSync(file, 'utf8');
-  const [from, to] = [text.indexOf(begin), text.indexOf(end)];
-  if (from < 0 || to < 0) throw new Error('README.md has no place for the results');
-  writeFileSync(file, `${text.slice(0, from + begin.length)}\n${table}\n${text.slice(to)}`);
-}
-
 const { values, positionals } = parseArgs({ options: { write: { type: 'boolean' } }, allowPositionals: true });
 const figures: Figure[] = [];
 for (const name of positionals.length > 0 ? positionals : CASES) {
   for (const figure of await figuresOf(name)) {
     figures.push(figure);
-    const goal = figure.goal === '' ? '' : ` (goal ${figure.goal})`;
-    console.log(`${verdict(figure).padEnd(4)} ${figure.what}: ${figure.measured}${goal}`);
+    printFigure(figure);
   }
 }
-if (values.write) writeResults(figures);
+if (values.write) writeFigures('cluster', figures);
 process.exitCode = figures.some(({ met }) => met === false) ? 1 : 0;

@@ -3,12 +3,10 @@
  * missed. Arguments: names of cases (default: all). Options: --releases N (default 1,000), --resources N of each (10), --changes N
  * (600), --drift (compare with renders as well), --write (puts the results into README.md).
  */
-import { readFileSync, writeFileSync } from 'node:fs';
-import { cpus } from 'node:os';
-import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { count, type Figure } from './cluster/figure.ts';
-import { CASES, cpu, plain } from './releases/cases.ts';
+import { count, type Figure, plain } from './cluster/figure.ts';
+import { printFigure, writeFigures } from './cluster/report.ts';
+import { CASES, cpu } from './releases/cases.ts';
 import { BenchSandbox, startObserver, timeUntil } from './releases/observing.ts';
 
 const { values, positionals } = parseArgs({
@@ -28,28 +26,9 @@ if (chosen.length === 0) throw new Error(`no such case; there are ${Object.keys(
 
 const figures: Figure[] = [];
 
-function verdict({ met }: Figure): string {
-  return met === undefined ? '' : met ? 'PASS' : 'FAIL';
-}
-
 function tell(found: readonly Figure[]): void {
-  for (const figure of found) {
-    const goal = figure.goal === '' ? '' : ` (goal ${figure.goal})`;
-    console.log(`${verdict(figure).padEnd(4)} ${figure.what}: ${figure.measured}${goal}`);
-  }
+  found.forEach(printFigure);
   figures.push(...found);
-}
-
-function write(): void {
-  const file = join(import.meta.dirname, 'README.md');
-  const machine = `Node ${process.versions.node}, ${process.platform} ${process.arch}, ${cpus().length} processors (${cpus()[0]?.model}), shared with other work; ${count(releases)} Releases × ${resources} resources.`;
-  const rows = figures.map((figure) => `| ${figure.what} | ${figure.goal} | ${figure.measured} | ${verdict(figure)} |`);
-  const table = [machine, '', '| figure | goal | measured | |', '|---|---|---|---|', ...rows].join('\n');
-  const [begin, end] = ['<!-- releases: written by npm run bench:releases -- --write -->', '<!-- end of releases -->'];
-  const text = readFileSync(file, 'utf8');
-  const [from, to] = [text.indexOf(begin), text.indexOf(end)];
-  if (from < 0 || to < 0) throw new Error('README.md has no place for the results');
-  writeFileSync(file, `${text.slice(0, from + begin.length)}\n${table}\n${text.slice(to)}`);
 }
 
 const sandbox = await BenchSandbox.start();
@@ -66,5 +45,6 @@ try {
 } finally {
   await sandbox.close();
 }
-if (values.write) write();
+if (values.write)
+  writeFigures('releases', figures, `shared with other work; ${count(releases)} Releases × ${resources} resources`);
 process.exitCode = figures.some(({ met }) => met === false) ? 1 : 0;

@@ -18,5 +18,18 @@ export function count(value: number): string {
 
 export function atMost(what: string, limit: number, value: number, unit: string, digits = 0, more = ''): Figure {
   const measured = `${value.toFixed(digits)} ${unit}${more}`;
-  return { what, goal: `≤ ${limit} ${unit}`, measured, met: value <= limit };
+  return { what, goal: `≤ ${Number(limit.toFixed(2))} ${unit}`, measured, met: value <= limit };
+}
+
+/** Returns a figure without a goal. */
+export function plain(what: string, measured: string): Figure {
+  return { what, goal: '', measured, met: undefined };
+}
+
+export function exactly(what: string, goal: number, value: number): Figure {
+  return { what, goal: count(goal), measured: count(value), met: value === goal };
+}
+
+export function p99(values: readonly number[]): number {
+  return values.toSorted((a, b) => a - b)[Math.ceil(values.length * 0.99) - 1] ?? Number.NaN;
 }

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import { atMost, count, type Figure } from '../cluster/figure.ts';
+import { atMost, count, type Figure, plain } from '../cluster/figure.ts';
 import { type BenchSandbox, type Observing, startObserver, timeUntil } from './observing.ts';
 import type { Requests } from './sandbox-process.ts';
 
@@ -31,10 +31,6 @@ function heap(): number {
 export function cpu(before?: NodeJS.CpuUsage): number {
   const { user, system } = process.cpuUsage(before);
   return (user + system) / 1000;
-}
-
-export function plain(what: string, measured: string): Figure {
-  return { what, goal: '', measured, met: undefined };
 }
 
 const steady: Case = async ({ sandbox }) => {
