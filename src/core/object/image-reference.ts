@@ -50,7 +50,10 @@ export function effectiveTag({ tag, digest }: ImageReference): string | undefine
 }
 
 function splitRepository(repository: string): { readonly registry: string; readonly path: string } {
-  const [first = '', ...rest] = repository.split('/');
-  const isRegistry = rest.length > 0 && (/[.:]/.test(first) || first === 'localhost');
-  return isRegistry ? { registry: first, path: rest.join('/') } : { registry: DEFAULT_REGISTRY, path: repository };
+  const slash = repository.indexOf('/');
+  const first = repository.slice(0, slash);
+  const isRegistry = slash >= 0 && (/[.:]/.test(first) || first === 'localhost');
+  return isRegistry
+    ? { registry: first, path: repository.slice(slash + 1) }
+    : { registry: DEFAULT_REGISTRY, path: repository };
 }

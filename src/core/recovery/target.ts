@@ -1,3 +1,4 @@
+import { asString, fieldAt } from '../object/fields.ts';
 import { effectiveTag, fullRepository, isTag, parseImage } from '../object/image-reference.ts';
 import type { KubernetesObject } from '../object/kubernetes-object.ts';
 import { readMetadata } from '../object/metadata.ts';
@@ -24,13 +25,13 @@ export function previousVersion(situation: Situation, workload?: Workload): Targ
   const isBad = (version: string): boolean =>
     version === report.version ||
     (!policy.strictMana && (history.failed.includes(version) || isKnownBad(history, version, now)));
-  return [...candidates(situation, workload)].find(
-    ({ version, image, trust }) =>
-      TRUST_LEVELS.indexOf(trust) >= TRUST_LEVELS.indexOf(policy.minTrust) &&
-      !isBad(version) &&
-      // A pipeline that only sets the image leaves the version label behind, so the image is checked too.
-      (image === undefined ? isTag(tagOf(version, policy)) : !isBad(versionOf(image, policy))),
-  );
+  const isUsable = ({ version, image, trust }: Candidate): boolean =>
+    TRUST_LEVELS.indexOf(trust) >= TRUST_LEVELS.indexOf(policy.minTrust) &&
+    !isBad(version) &&
+    // A pipeline that only sets the image leaves the version label behind, so the image is checked too.
+    (image === undefined ? isTag(tagOf(version, policy)) : !isBad(versionOf(image, policy)));
+  for (const candidate of candidates(situation, workload)) if (isUsable(candidate)) return candidate;
+  return undefined;
 }
 
 function* candidates({ lastSuccessful, history, policy }: Situation, workload?: Workload): Generator<Candidate> {
@@ -59,8 +60,8 @@ function* candidates({ lastSuccessful, history, policy }: Situation, workload?: 
 /** Sorts by creation time. That has whole seconds, so the revision breaks ties. */
 export function newestFirst(replicaSets: readonly KubernetesObject[]): readonly KubernetesObject[] {
   const orderOf = (replicaSet: KubernetesObject): string => {
-    const { creationTimestamp, annotations } = readMetadata(replicaSet);
-    return creationTimestamp + (annotations['deployment.kubernetes.io/revision'] ?? '').padStart(20, '0');
+    const revision = asString(fieldAt(replicaSet, 'metadata', 'annotations', 'deployment.kubernetes.io/revision'));
+    return asString(fieldAt(replicaSet, 'metadata', 'creationTimestamp')) + revision.padStart(20, '0');
   };
   return replicaSets
     .map((replicaSet) => ({ replicaSet, order: orderOf(replicaSet) }))

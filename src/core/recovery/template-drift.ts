@@ -1,6 +1,5 @@
-import { asMap, asString, field } from '../object/fields.ts';
+import { asList, asMap, asString, field, isMap, type JsonMap } from '../object/fields.ts';
 import type { KubernetesObject } from '../object/kubernetes-object.ts';
-import { readMetadata } from '../object/metadata.ts';
 import type { Policy } from './policy.ts';
 import type { RollbackPlan } from './recovery.ts';
 import { newestFirst } from './target.ts';
@@ -27,34 +26,48 @@ export function templateDrift(
   { container, from, to }: Pick<RollbackPlan, 'container' | 'from' | 'to'>,
   policy: Policy,
 ): readonly string[] {
-  const previous = newestFirst(replicaSets).find(
-    (one) => imageOf(one, container)?.split('@')[0] === to.image.split('@')[0],
-  );
+  const [name] = to.image.split('@');
+  const [previous] = newestFirst(replicaSets.filter((one) => imageOf(one, container)?.split('@')[0] === name));
   if (previous === undefined) return [];
-  const [now, then] = [leavesOf(deployment), leavesOf(previous)];
-  const isRestored = (path: string): boolean =>
+  const isRestored = (path: string, value: unknown): boolean =>
     path === `.spec.containers[${container}].image` ||
-    (policy.initContainers === 'same-image' && path.startsWith('.spec.initContainers') && now.get(path) === from.image);
-  return [...new Set([...now.keys(), ...then.keys()])]
-    .filter((path) => now.get(path) !== then.get(path) && !IGNORED.includes(path) && !isRestored(path))
-    .filter((path) => !policy.driftIgnoreEnv.some((name) => path.includes(`.env[${name}]`)))
-    .map((path) => path.slice(1));
+    (policy.initContainers === 'same-image' && path.startsWith('.spec.initContainers') && value === from.image);
+  const isIgnored = (path: string): boolean =>
+    IGNORED.includes(path) || policy.driftIgnoreEnv.some((variable) => path.includes(`.env[${variable}]`));
+  const drift: string[] = [];
+  compare(comparedFields(deployment), comparedFields(previous), '', (path, value) => {
+    if (!isRestored(path, value) && !isIgnored(path)) drift.push(path.slice(1));
+  });
+  return drift;
 }
 
-function leavesOf(owner: KubernetesObject): ReadonlyMap<string, unknown> {
-  const template = templateOf(owner);
-  const { labels, annotations } = readMetadata(template);
-  return new Map(flatten({ metadata: { labels, annotations }, spec: template['spec'] }, ''));
+function comparedFields(owner: KubernetesObject): JsonMap {
+  const { metadata, spec } = templateOf(owner);
+  const { labels, annotations } = asMap(metadata);
+  return { metadata: { labels, annotations }, spec };
 }
 
-/** Yields each scalar with its path. List items go by their name if they have one. */
-function* flatten(value: unknown, path: string): Generator<[string, unknown]> {
-  if (Array.isArray(value)) {
-    for (const [index, item] of value.entries())
-      yield* flatten(item, `${path}[${asString(field(item, 'name')) || index}]`);
-  } else if (typeof value === 'object') {
-    for (const [key, item] of Object.entries(asMap(value))) yield* flatten(item, `${path}.${key}`);
+/** Calls `onChange` with the path and the current value of each scalar that differs. Null counts as missing. */
+function compare(now: unknown, then: unknown, path: string, onChange: (path: string, value: unknown) => void): void {
+  if ((now ?? null) === (then ?? null)) return;
+  if (Array.isArray(now) || Array.isArray(then)) {
+    const [items, oldItems] = [itemsByName(now), itemsByName(then)];
+    for (const name of new Set([...items.keys(), ...oldItems.keys()]))
+      compare(items.get(name), oldItems.get(name), `${path}[${name}]`, onChange);
+  } else if (isMap(now) || isMap(then)) {
+    for (const key of Object.keys({ ...asMap(now), ...asMap(then) }))
+      compare(field(now, key), field(then, key), `${path}.${key}`, onChange);
   } else {
-    yield [path, value];
+    onChange(path, now);
   }
+}
+
+/** An item goes by its index if it has no name or repeats one, as two mounts of one volume do. */
+function itemsByName(list: unknown): ReadonlyMap<string | number, unknown> {
+  const items = new Map<string | number, unknown>();
+  for (const [index, item] of asList(list).entries()) {
+    const name = asString(field(item, 'name'));
+    items.set(name === '' || items.has(name) ? index : name, item);
+  }
+  return items;
 }

@@ -1,5 +1,5 @@
 import { canonicalJson } from '../object/canonical-json.ts';
-import { asInteger, asList, asMap, asString, field, fieldAt, type JsonMap, parseJsonMap } from '../object/fields.ts';
+import { asInteger, asList, asMap, asString, fieldAt, type JsonMap, parseJsonMap } from '../object/fields.ts';
 import type { KubernetesObject } from '../object/kubernetes-object.ts';
 import { type ResourceMetadata, readMetadata } from '../object/metadata.ts';
 import type { ReplicaStatus } from './wire.ts';
@@ -72,18 +72,17 @@ export function statusCount({ deployment }: Workload, name: string): number {
 }
 
 export function templateOf(owner: KubernetesObject): JsonMap {
-  return asMap(fieldAt(owner, 'spec', 'template'));
+  return asMap(asMap(owner['spec'])['template']);
 }
 
 export function containersOf(
   owner: KubernetesObject,
   list: 'containers' | 'initContainers' = 'containers',
 ): readonly Container[] {
-  return asList(fieldAt(templateOf(owner), 'spec', list)).map((container, index) => ({
-    index,
-    name: asString(field(container, 'name')),
-    image: asString(field(container, 'image')),
-  }));
+  return asList(asMap(templateOf(owner)['spec'])[list]).map((container, index) => {
+    const { name, image } = asMap(container);
+    return { index, name: asString(name), image: asString(image) };
+  });
 }
 
 export function imageOf(owner: KubernetesObject, container: string): string | undefined {
