@@ -80,6 +80,7 @@ export class Connection {
   async send<T>(command: (redis: Redis) => Promise<T>): Promise<T> {
     try {
       await this.#ready();
+      this.#batchWrites();
       return await command(this.#redis);
     } catch (error) {
       if (error instanceof ConvoyError) throw new StoreError(error.message);
@@ -107,6 +108,14 @@ export class Connection {
       if (REFUSAL.test(fields.reason)) throw new ConvoyError('RedisRefused', fields);
       this.#options.log.warn(fields, 'Redis is unavailable; retrying in the background');
     }
+  }
+
+  /** Sends the commands of one tick in one system call. */
+  #batchWrites(): void {
+    const { stream } = this.#redis;
+    if (stream.writableCorked > 0) return;
+    stream.cork();
+    process.nextTick(() => stream.uncork());
   }
 
   #ready(): Promise<void> {

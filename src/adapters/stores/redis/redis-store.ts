@@ -13,6 +13,8 @@ export class RedisStore implements RecoveryStore {
   readonly name = 'redis';
   readonly #connection: Connection;
   readonly #writer: Writer;
+  /** Leases whose timer a commit has deleted. Releasing them needs no request. */
+  readonly #ended = new WeakSet<TimerLease>();
   readonly #clock: Clock | undefined;
   /** The latest time that was returned. Redis remembers only the time of its last write. */
   #latestTime = 0;
@@ -42,7 +44,12 @@ export class RedisStore implements RecoveryStore {
       argv: [input, ...expect.map(({ value = '' }) => encodeValue(value))],
     });
     // The script returns no other words.
-    return String(reply) as CommitResult;
+    const result = String(reply) as CommitResult;
+    const deletesTimer = timers.some(
+      ({ queue, id, dueAt }) => queue === lease?.queue && id === lease.id && dueAt === undefined,
+    );
+    if (lease && deletesTimer && result === 'committed') this.#ended.add(lease);
+    return result;
   }
 
   async claim(queue: string, { limit, duration }: { limit: number; duration: number }): Promise<TimerLease[]> {
@@ -51,8 +58,9 @@ export class RedisStore implements RecoveryStore {
     return timers.map(([id, dueAt, fence]) => ({ queue, id: String(id), dueAt, claimedAt, fence, duration }));
   }
 
-  async release({ queue, id, fence }: TimerLease): Promise<void> {
-    await this.#run('release', { queue, id, fence });
+  async release(lease: TimerLease): Promise<void> {
+    const { queue, id, fence } = lease;
+    if (!this.#ended.has(lease)) await this.#run('release', { queue, id, fence });
   }
 
   async countTimers(queue: string): Promise<{ all: number; due: number }> {

@@ -85,7 +85,6 @@ for _, entry in ipairs(input.indexes) do entry.key = indexKey(entry.index) end
 if #input.indexes > 0 then typed(INDEXES, 'zset') end
 
 beginWrites()
-if lease then markLeased(leaseQueue, lease.id, lease.duration) end
 for _, write in ipairs(input.writes) do
   if not write.value or (write.ttl and write.ttl <= 0) then call('DEL', write.key)
   elseif write.ttl then call('SET', write.key, write.value, 'PX', integer(write.ttl))
@@ -103,6 +102,8 @@ for _, timer in ipairs(input.timers) do
     call('ZREM', queue.leased, id)
   end
 end
+-- Renews the lease, unless its timer was just deleted.
+if lease and holds(lease) then markLeased(leaseQueue, lease.id, lease.duration) end
 for _, entry in ipairs(input.logs) do
   call('RPUSH', entry.key, entry.value)
   call('PEXPIRE', entry.key, integer(entry.ttl))
