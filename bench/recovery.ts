@@ -35,7 +35,7 @@ const CASES: Readonly<Record<string, () => AsyncIterable<Figure>>> = {
   lag: () => onEachStore(measureLag),
   scale: () => onEachStore(measureScale),
   calls: measureCalls,
-  backlog: () => onEachStore(measureBacklog),
+  backlog: measureBacklog,
   soak: () => onEachStore((store) => soak(store, seconds)),
 };
 

@@ -3,7 +3,7 @@ import { SECOND } from '../../src/core/object/time-units.ts';
 import { atMost, count, exactly, type Figure, plain } from '../cluster/figure.ts';
 import { newEvent, RETRIED, ROLLED_BACK, runLoad, waitFor } from './load.ts';
 import type { Operator } from './operator.ts';
-import { type StoreName, Testbed } from './testbed.ts';
+import { Testbed } from './testbed.ts';
 
 /** A tenth of the default times, which keeps the number of polls. */
 const SHORT_WAITS = {
@@ -63,8 +63,8 @@ function reruns({ github }: Testbed): number {
 }
 
 /** Measures what due retries cost while they wait for the CI lock, which admits one re-run a second. */
-export async function* measureBacklog(store: StoreName): AsyncIterable<Figure> {
-  await using bed = await Testbed.start(store);
+export async function* measureBacklog(): AsyncIterable<Figure> {
+  await using bed = await Testbed.start('sqlite');
   const operator = await bed.startOperator({ INITIAL_BACKOFF: '1' });
   await runLoad({ senders: 64, total: 500 }, () => operator.report(bed.failRun(), 'retry'));
   await sleep(3 * SECOND);

@@ -6,7 +6,7 @@ import type { Operator } from './operator.ts';
 import { type StoreName, Testbed } from './testbed.ts';
 
 const SENDERS = 64;
-const FAILURES = 100;
+const FAILURES = 200;
 
 interface Intake extends Throughput {
   /** ms for each event. */
@@ -65,13 +65,15 @@ export async function* measureAnswers(store: StoreName): AsyncIterable<Figure> {
   await using bed = await Testbed.start(store);
   for (let index = 0; index < FAILURES; index++) await bed.deploy(`web-${index}`, 'v1', 'v2');
   const operator = await bed.startOperator();
-  const floor = ` (one fsync: ${(await measureFsync(bed.folder)).p99.toFixed(1)} ms)`;
+  const floor = `p99 of an fsync ${(await measureFsync(bed.folder)).p99.toFixed(1)} ms`;
+  const judge = (action: string, { p99, median }: Throughput) =>
+    atMost(`webhook answered with a ${action}, p99`, 50, p99, 'ms', 1, ` (median ${median.toFixed(1)} ms; ${floor})`);
   const retries = await runLoad({ total: 1000 }, () => operator.report(newEvent(RETRIED), 'retry'));
-  yield atMost('webhook answered with a retry, p99', 50, retries.p99, 'ms', 1, floor);
+  yield judge('retry', retries);
   const rollbacks = await runLoad({ total: FAILURES, pause: 50 }, (index) =>
     operator.report(newEvent({ ...ROLLED_BACK, app_name: `web-${index}`, version: 'v2' }), 'rollback'),
   );
-  yield atMost('webhook answered with a rollback, p99', 50, rollbacks.p99, 'ms', 1, floor);
+  yield judge('rollback', rollbacks);
   const decision = await operator.p99Bucket('rollback_decision_duration_seconds');
   yield atMost('rollback decision with store and cluster, bucket of p99', 25, decision, 'ms');
 }

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { request } from 'undici';
 import { MINUTE, SECOND } from '../../src/core/object/time-units.ts';
 import type { DeploymentEvent } from '../../src/core/recovery/wire.ts';
-import { p99 } from '../cluster/figure.ts';
+import { median, p99 } from '../cluster/figure.ts';
 
 export const TOKEN = 'token-of-the-recovery-benchmark-0123456789';
 export const REPOSITORY = 'acme/shop';
@@ -44,6 +44,7 @@ export interface Throughput {
   readonly sent: number;
   readonly perSecond: number;
   /** ms. */
+  readonly median: number;
   readonly p99: number;
 }
 
@@ -71,7 +72,7 @@ export async function runLoad(load: Load, send: (index: number) => Promise<unkno
     }
   };
   await Promise.all(Array.from({ length: senders }, sender));
-  return { sent, perSecond: sent / secondsSince(start), p99: p99(times) };
+  return { sent, perSecond: sent / secondsSince(start), median: median(times), p99: p99(times) };
 }
 
 export function secondsSince(start: number): number {
