@@ -81,9 +81,7 @@ export class Operator {
   }
 
   async stop(): Promise<void> {
-    if (!this.#child.connected) return;
-    this.#child.disconnect();
-    await once(this.#child, 'exit', { signal: AbortSignal.timeout(MINUTE) });
+    if (this.#child.kill()) await once(this.#child, 'exit', { signal: AbortSignal.timeout(MINUTE) });
   }
 
   async #samples(name: string): Promise<{ labels: string; value: number }[]> {

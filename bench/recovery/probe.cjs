@@ -19,3 +19,4 @@ process.on('message', () => {
   });
   delay.reset();
 });
+process.channel.unref();
