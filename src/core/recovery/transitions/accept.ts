@@ -57,6 +57,8 @@ function auditIgnored(t: Transition, reason: Reason): void {
 
 function isOutOfOrder({ report, recovery, history }: Transition, position: Position): boolean {
   if (report.attempt < recovery.attempt) return true;
+  const isStart = report.status === 'in_progress' || report.status === 'pending';
+  if (isStart && report.sentAt !== undefined && report.sentAt < (recovery.report.sentAt ?? 0)) return true;
   return history.announced.some(({ began, succeeded }) => {
     // The success of an older, overlapping run says nothing about a newer run's failure.
     if (report.status === 'failed' && isAfter(recovery.began, began)) return false;
@@ -145,10 +147,10 @@ function acceptSuccess(t: Transition, position: Position): void {
   }
   t.save('success');
   t.notify({ type: 'deployed', severity: 'info', reason: 'deployed', message: `Deployed ${version}`, previousVersion });
-  if (recovery.decision !== undefined && recovery.report.status !== 'success') {
-    const message = `${version} succeeded after an earlier failure`;
-    recovery.decision = { ...recovery.decision, reason: 'run_succeeded', message };
-    t.notify({ type: 'recovered', severity: 'info', reason: 'run_succeeded', message });
-  }
+  const recovered = { reason: 'run_succeeded', message: `${version} succeeded after an earlier failure` } as const;
+  if (recovery.decision !== undefined) recovery.decision = { ...recovery.decision, ...recovered };
+  const { incident: incidentId } = t.history;
+  if (incidentId !== undefined) t.notify({ type: 'recovered', severity: 'info', ...recovered, incidentId });
+  t.history.incident = undefined;
   t.enter({ name: 'VerifyingSuccess' });
 }

@@ -1,10 +1,12 @@
+import { findCause } from '../../health/index.ts';
+import { ObjectIndex } from '../../object/object-index.ts';
 import { SECOND } from '../../object/time-units.ts';
 import { CIRCUIT_OPEN_FOR, isOpen } from '../circuit.ts';
 import { decide, decideStale, isStale } from '../decide.ts';
 import type { Need, Observation } from '../evidence.ts';
 import { isBlocked } from '../guards.ts';
 import { messageOf, type Outcome } from '../reasons.ts';
-import { isRollingBack } from '../recovery.ts';
+import { isRollingBack, type RollbackPlan } from '../recovery.ts';
 import { FAILURE_CLASSES } from '../report.ts';
 import { markFailed } from '../service-history.ts';
 import { previousVersion } from '../target.ts';
@@ -21,10 +23,13 @@ export function acceptFailure(t: Transition): void {
     recovery.hasFailedMigration = false;
   }
   recovery.resets = history.resets;
-  recovery.retryCount += 1;
+  if (recovery.retryCount === 0 || !sharesPendingRetry(t)) recovery.retryCount += 1;
   history.lastFailure = recovery.id;
   const failureClass = FAILURE_CLASSES.get(report.failureType);
-  if (failureClass !== 'build' && failureClass !== 'environment') markFailed(history, report.version);
+  // A version that has worked stays a target if only its build or its environment fails.
+  const hasWorked =
+    t.lastSuccessful === report.version || history.verified.some(({ version }) => version === report.version);
+  if (!hasWorked || (failureClass !== 'build' && failureClass !== 'environment')) markFailed(history, report.version);
   if (failureClass === 'migration' && !(t.policy.rollbackMigrations && report.reversible))
     recovery.hasFailedMigration = true;
   t.previousVersion ??= previousVersion(t)?.version;
@@ -40,6 +45,13 @@ export function acceptFailure(t: Transition): void {
   // The replica that accepts the event decides it. The timer fires only if that takes too long.
   t.enter({ name: 'Deciding' }, t.policy.decisionDeadline);
   applyDecision(t, {});
+}
+
+/** Returns whether the failure is that of another job of the attempt that is about to be re-run. One re-run costs one retry. */
+function sharesPendingRetry({ report, recovery, policy }: Transition): boolean {
+  const pending = recovery.report;
+  if (policy.eventIdentity === 'every' || recovery.phase.name !== 'RetryWaiting') return false;
+  return report.attempt === pending.attempt && (report.isAttemptKnown || report.deploymentId !== pending.deploymentId);
 }
 
 /** Answers a failure with a skip and leaves the deployment state as it is. */
@@ -58,9 +70,16 @@ export function applyDecision(t: Transition, observation: Observation): Need | u
   const decision = isStale(t.report, t.policy) ? decideStale(t, observation) : decide(t, observation);
   if ('need' in decision) return decision;
   if ('backoff' in decision) scheduleRetry(t, decision.backoff);
-  else if ('plan' in decision) beginRollback(t, decision.plan);
+  else if ('plan' in decision) beginRollback(t, withCause(decision.plan, observation));
   else refuse(t, decision);
   return undefined;
+}
+
+/** Notes why the failed version doesn't work. The rollback deletes the pods that show it. */
+function withCause(plan: RollbackPlan, { live }: Observation): RollbackPlan {
+  if (live === undefined || 'unreadable' in live) return plan;
+  const cause = findCause(live.deployment, new ObjectIndex([...live.replicaSets, ...live.pods]));
+  return cause === undefined ? plan : { ...plan, notes: [`Cause: ${cause}.`, ...plan.notes] };
 }
 
 function auditBlocked(t: Transition): void {
