@@ -47,3 +47,4 @@ await replay(events, ({ t, serviceSet, service, entry }) => {
   printed.set(`${serviceSet} ${service}`, text);
   process.stdout.write(`${JSON.stringify({ t, ...news })}\n`);
 });
+if (printed.size === 0) process.stderr.write(`${file} has no ServiceSet with services, so convoy writes nothing\n`);

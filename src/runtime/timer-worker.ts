@@ -28,7 +28,8 @@ const POLL_INTERVAL = 250;
 export class TimerWorker implements Runnable {
   readonly name: string;
   readonly #options: TimerWorkerOptions;
-  readonly #running = new Set<Promise<void>>();
+  /** Handlers at work, by what aborts them. AbortSignal.any would leave an entry on the long-lived signal for each. */
+  readonly #running = new Map<AbortController, Promise<void>>();
   #woken = new AbortController();
   #isStoreDown = false;
 
@@ -49,22 +50,24 @@ export class TimerWorker implements Runnable {
       await this.#startDue(signal);
       await pause(this.#options.clock, POLL_INTERVAL, this.#woken.signal);
     }
-    await Promise.all(this.#running);
+    for (const handler of this.#running.keys()) handler.abort(signal.reason);
+    await Promise.all(this.#running.values());
   }
 
   /** Handles timers until none is due. For callers that move the clock themselves. */
   async drain(signal: AbortSignal): Promise<void> {
-    while ((await this.#startDue(signal)) > 0) await Promise.all(this.#running);
+    while ((await this.#startDue(signal)) > 0) await Promise.all(this.#running.values());
   }
 
   async #startDue(signal: AbortSignal): Promise<number> {
     const leases = await this.#claim();
     for (const lease of leases) {
-      const work = this.#handle(lease, signal).then(() => {
-        this.#running.delete(work);
+      const ended = new AbortController();
+      const work = this.#handle(lease, ended, signal).then(() => {
+        this.#running.delete(ended);
         this.wake();
       });
-      this.#running.add(work);
+      this.#running.set(ended, work);
     }
     return leases.length;
   }
@@ -86,12 +89,11 @@ export class TimerWorker implements Runnable {
     }
   }
 
-  async #handle(lease: TimerLease, stop: AbortSignal): Promise<void> {
+  async #handle(lease: TimerLease, ended: AbortController, stop: AbortSignal): Promise<void> {
     const { store, handle, log, queue } = this.#options;
-    const ended = new AbortController();
     const renewing = this.#renew(lease, ended);
     try {
-      await handle(lease, AbortSignal.any([stop, ended.signal])).catch((error: unknown) => {
+      await handle(lease, ended.signal).catch((error: unknown) => {
         // At a stop the lease is released, so that another replica takes over at once.
         if (!stop.aborted) throw error;
       });

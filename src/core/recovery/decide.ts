@@ -1,21 +1,17 @@
 import { isTag } from '../object/image-reference.ts';
-import { MANAGED_BY_LABEL } from '../release/names.ts';
 import type { Need, Observation, Situation, WorkloadRead } from './evidence.ts';
-import { guardRetry, guardRollback, isBlocked, isRestoredVersion } from './guards.ts';
-import { imageManagers } from './owner.ts';
+import { guardRetry, guardRollback, isBlocked, isRestoredVersion, type PlannedRollback } from './guards.ts';
 import { backoff, type Policy } from './policy.ts';
 import type { Outcome } from './reasons.ts';
 import type { RollbackPlan } from './recovery.ts';
 import { FAILURE_CLASSES, type Report } from './report.ts';
 import { servesWithCurrentLabels } from './rollback-patch.ts';
-import { isKnownBad } from './service-history.ts';
 import { isReportedImage, previousVersion, type Target, tagOf, targetImage, versionOf } from './target.ts';
-import { templateDrift } from './template-drift.ts';
 import type { ManualRollback } from './wire.ts';
 import type { Container, Workload } from './workload.ts';
 
 /** Retry after `backoff` ms, roll back, or change nothing. */
-export type Decision = { readonly backoff: number } | { readonly plan: RollbackPlan } | Outcome;
+export type Decision = { readonly backoff: number } | PlannedRollback | Outcome;
 
 /** Decides about a failure that `retryCount` already includes. The order of the checks is MANA's, and a contract. */
 export function decide(situation: Situation, { live, isHealthy }: Observation): Decision | Need {
@@ -48,7 +44,7 @@ export function decide(situation: Situation, { live, isHealthy }: Observation): 
 
   if (isHealthy === undefined && policy.onConflict.includes(report.failureType ?? '')) return { need: 'isHealthy' };
   const plan = planRollback(situation, { workload: live, container, target, trigger: 'automatic' });
-  return guardRollback(situation, { workload: live, plan, isHealthy }) ?? { plan };
+  return guardRollback(situation, { workload: live, plan, isHealthy }) ?? { plan, workload: live };
 }
 
 /** Notifies unless a rollback explains the skip: the sender may name versions wrongly, or the running one may be broken too. */
@@ -91,7 +87,7 @@ export function decideManual(
   situation: Situation,
   { version, force }: ManualRollback,
   live: WorkloadRead,
-): { readonly plan: RollbackPlan } | Outcome {
+): PlannedRollback | Outcome {
   if (isBlocked(situation)) return { reason: 'recovery_in_progress' };
   if ('unreadable' in live) return { reason: 'live_unreadable', detail: live.unreadable };
   const { container } = live;
@@ -105,7 +101,7 @@ export function decideManual(
   if (version === undefined && !force && isRestoredVersion(situation, { workload: live, plan })) {
     return { reason: 'rollback_of_rollback', detail: 'name a version to go back further' };
   }
-  return guardRollback(situation, { workload: live, plan }) ?? { plan };
+  return guardRollback(situation, { workload: live, plan }) ?? { plan, workload: live };
 }
 
 interface RollbackChoice {
@@ -115,32 +111,17 @@ interface RollbackChoice {
   readonly trigger: RollbackPlan['trigger'];
 }
 
-const MAX_NOTED_PATHS = 5;
-
 function planRollback(situation: Situation, { workload, container, target, trigger }: RollbackChoice): RollbackPlan {
-  const { recovery, report, history, policy, now } = situation;
-  const change = {
-    container: container.name,
-    from: { version: report.version, image: container.image },
-    to: { version: target.version, image: targetImage(container.image, target, policy) },
-  };
-  const drift = templateDrift(workload, change, policy);
-  const more = drift.length > MAX_NOTED_PATHS ? ` and ${drift.length - MAX_NOTED_PATHS} more` : '';
-  const applier = imageManagers(workload).find(({ applies }) => applies);
-  const notes = [
-    versionOf(change.to.image, policy) !== target.version && `The image is ${change.to.image}.`,
-    drift.length > 0 && `Not restored: ${drift.slice(0, MAX_NOTED_PATHS).join(', ')}${more}.`,
-    workload.metadata.labels[MANAGED_BY_LABEL] === 'Helm' && 'Helm still records the failed revision.',
-    applier && `The next server-side apply by ${applier.name} needs --force-conflicts.`,
-    isKnownBad(history, report.version, now) && `${report.version} was already known to be bad.`,
-  ].filter((note) => typeof note === 'string');
+  const { recovery, report, policy, now } = situation;
+  const image = targetImage(container.image, target, policy);
   return {
     id: `${recovery.id}@${now}`,
     uid: workload.metadata.uid,
-    ...change,
-    keepsPodLabels: servesWithCurrentLabels(workload, container.name, change.to.image),
+    container: container.name,
+    from: { version: report.version, image: container.image },
+    to: { version: target.version, image },
+    keepsPodLabels: servesWithCurrentLabels(workload, container.name, image),
     trigger,
     startedAt: now,
-    notes,
   };
 }

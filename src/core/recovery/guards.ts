@@ -23,7 +23,7 @@ interface Guard<Subject> {
   readonly reason: Reason | ((situation: Situation, subject: Subject) => Reason);
 }
 
-interface PlannedRollback {
+export interface PlannedRollback {
   readonly workload: Workload;
   readonly plan: RollbackPlan;
   readonly isHealthy?: boolean | undefined;

@@ -18,7 +18,7 @@ export interface RollbackPlan {
   readonly trigger: 'automatic' | 'manual' | 'forced';
   readonly startedAt: number;
   /** What the notification should mention. */
-  readonly notes: readonly string[];
+  readonly notes?: readonly string[];
 }
 
 export interface VersionedImage {

@@ -1,12 +1,10 @@
-import { findCause } from '../../health/index.ts';
-import { ObjectIndex } from '../../object/object-index.ts';
 import { SECOND } from '../../object/time-units.ts';
 import { CIRCUIT_OPEN_FOR, isOpen } from '../circuit.ts';
 import { decide, decideStale, isStale } from '../decide.ts';
 import type { Need, Observation } from '../evidence.ts';
 import { isBlocked } from '../guards.ts';
 import { messageOf, type Outcome } from '../reasons.ts';
-import { isRollingBack, type RollbackPlan } from '../recovery.ts';
+import { isRollingBack } from '../recovery.ts';
 import { FAILURE_CLASSES } from '../report.ts';
 import { markFailed } from '../service-history.ts';
 import { previousVersion } from '../target.ts';
@@ -70,16 +68,9 @@ export function applyDecision(t: Transition, observation: Observation): Need | u
   const decision = isStale(t.report, t.policy) ? decideStale(t, observation) : decide(t, observation);
   if ('need' in decision) return decision;
   if ('backoff' in decision) scheduleRetry(t, decision.backoff);
-  else if ('plan' in decision) beginRollback(t, withCause(decision.plan, observation));
+  else if ('plan' in decision) beginRollback(t, decision);
   else refuse(t, decision);
   return undefined;
-}
-
-/** Notes why the failed version doesn't work. The rollback deletes the pods that show it. */
-function withCause(plan: RollbackPlan, { live }: Observation): RollbackPlan {
-  if (live === undefined || 'unreadable' in live) return plan;
-  const cause = findCause(live.deployment, new ObjectIndex([...live.replicaSets, ...live.pods]));
-  return cause === undefined ? plan : { ...plan, notes: [`Cause: ${cause}.`, ...plan.notes] };
 }
 
 function auditBlocked(t: Transition): void {

@@ -21,7 +21,7 @@ export function requestRollback(t: Transition, request: ManualRollback, live: Wo
   }
   // Pending retries must not deploy over what a person has chosen.
   announce(t.history, { recoveryId, version: decision.plan.to.version, began });
-  beginRollback(t, decision.plan);
+  beginRollback(t, decision);
   return undefined;
 }
 

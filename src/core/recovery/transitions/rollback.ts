@@ -1,10 +1,11 @@
 import { MINUTE, SECOND } from '../../object/time-units.ts';
 import { withRollback } from '../circuit.ts';
-import { guardRollback } from '../guards.ts';
+import { guardRollback, type PlannedRollback } from '../guards.ts';
 import { addCheck, type HealthCheck } from '../health.ts';
 import { imageManagers } from '../owner.ts';
 import type { Reason } from '../reasons.ts';
 import { type PhaseOf, type RollbackPhase, type RollbackPlan, serviceKey } from '../recovery.ts';
+import { rollbackNotes } from '../rollback-notes.ts';
 import { type Failure, isRolledOut, pollRollout, rolloutLimit } from '../rollout.ts';
 import { clearFailures, markKnownBad, markVerified } from '../service-history.ts';
 import { imageOf, lastRecoveryOf, statusCount, type Workload } from '../workload.ts';
@@ -22,7 +23,7 @@ export interface StepError {
   readonly isTransient: boolean;
 }
 
-export function beginRollback(t: Transition, plan: RollbackPlan): void {
+export function beginRollback(t: Transition, { plan, workload }: PlannedRollback): void {
   const { recovery, policy, now } = t;
   const { from, to, trigger } = plan;
   if (trigger === 'automatic') {
@@ -32,7 +33,7 @@ export function beginRollback(t: Transition, plan: RollbackPlan): void {
   t.history.rollingBack = { recoveryId: recovery.id, until: now + policy.maxRecoveryAge };
   t.previousVersion = to.version;
   recovery.watch = undefined;
-  t.enter({ name: 'Patching', plan, tries: 0 });
+  t.enter({ name: 'Patching', plan: { ...plan, notes: rollbackNotes(t, plan, workload) }, tries: 0 });
   const { reason, message } = t.decided(
     {
       reason: reasonOf(plan),
@@ -147,7 +148,7 @@ function isProbeUnproven({ history }: Transition, { result }: HealthCheck): bool
 
 function completeRollback(t: Transition, plan: RollbackPlan): void {
   const { recovery, history, policy, now } = t;
-  const { from, to, container, notes } = plan;
+  const { from, to, container, notes = [] } = plan;
   const reason = reasonOf(plan);
   const message = [`Rolled back from ${from.version} to ${to.version}.`, ...notes].join(' ');
   recovery.decision = { action: 'rollback', reason, message };
