@@ -50,7 +50,7 @@ describe('events', () => {
 
   it('a body that is no JSON object, or too deep, gets 422', async () => {
     const { report } = await serve();
-    for (const body of ['', '{', 'null', '[]', `${'['.repeat(100_000)}"\\u0000"${']'.repeat(100_000)}`]) {
+    for (const body of ['', '{', 'null', '[]', `${'['.repeat(20_000)}"\\u0000"${']'.repeat(20_000)}`]) {
       expect((await report(body)).status).toBe(422);
     }
   });

@@ -85,6 +85,20 @@ describe('a lying CI job', () => {
     expect((await get('/deployment/d1', SHOP)).body).toMatchObject({ namespace: 'shop', retry_count: 1 });
   });
 
+  it('cannot fill the store', async () => {
+    const { report } = await serve({ senders, env: { RECOVERY_TENANT_EVENTS_PER_DAY: '5' } });
+    const large = { ...EVENT, metadata: { padding: 'x'.repeat(16_000) } };
+    const statuses = [];
+    for (const token of [SHOP, SHOP, ALL, ALL]) statuses.push((await report(large, token)).status);
+    expect(statuses).toEqual([200, 429, 200, 200]);
+  });
+
+  it('cannot keep the parser busy', async () => {
+    const { post, report } = await serve({ senders, env: { RECOVERY_RATE_BURST: '5', RECOVERY_RATE_LIMIT: '1' } });
+    expect((await post('/webhook/github', { values: Array(500_000).fill({}) }, SHOP)).status).toBe(422);
+    expect([(await report(EVENT, SHOP)).status, (await report(EVENT, ALL)).status]).toEqual([429, 200]);
+  });
+
   it.each([
     ['acme/shop', SHOP],
     ['acme/web', ALL],

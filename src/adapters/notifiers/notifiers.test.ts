@@ -69,10 +69,10 @@ describe('Slack', () => {
     });
   });
 
-  it('gets a critical notification that follows many warnings in a summary', async () => {
+  it('gets every notification of a summary', async () => {
     const warnings = Array.from({ length: 50 }, () => notification({ severity: 'warning' }));
     await slackNotifier(endpoint()).sendSummary?.([...warnings, notification()], signal);
-    expect(body().text).toMatch(/^51 notifications:\n(\[warning.*\n){10}\[critical.*\nand 40 more/);
+    expect(body().text).toMatch(/^51 notifications:\n(\[warning.*\n){50}\[critical.*$/);
   });
 
   it('gets the largest summary within its size limit', async () => {

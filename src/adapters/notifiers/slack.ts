@@ -6,8 +6,6 @@ import { type Endpoint, postJson } from './post-json.ts';
 const MAX_MESSAGE_LENGTH = 3000;
 /** A full summary stays below the 40,000 characters at which Slack truncates a message. */
 const MAX_SUMMARY_LINE_LENGTH = 390;
-/** Notifications that a summary lists besides the critical ones. */
-const MAX_OTHERS_LISTED = 10;
 
 const VERBS = { deployed: 'was deployed', failed: 'failed', rolledBack: 'was rolled back', recovered: 'recovered' };
 
@@ -25,14 +23,10 @@ export function slackNotifier(endpoint: Endpoint): Notifier {
   };
 }
 
+/** Lists every notification: one that is only counted would let a noisy team hide the others. */
 function summaryOf(notifications: readonly Notification[]): string {
-  const others = notifications.filter(({ severity }) => severity !== 'critical');
-  const omitted = new Set(others.slice(MAX_OTHERS_LISTED));
-  return [
-    `${notifications.length} notifications:`,
-    ...notifications.filter((one) => !omitted.has(one)).map((one) => lineOf(one, MAX_SUMMARY_LINE_LENGTH)),
-    ...(omitted.size === 0 ? [] : [`and ${omitted.size} more, none of them critical`]),
-  ].join('\n');
+  const lines = notifications.map((one) => lineOf(one, MAX_SUMMARY_LINE_LENGTH));
+  return [`${notifications.length} notifications:`, ...lines].join('\n');
 }
 
 function lineOf({ severity, subject, type, reason, message, version }: Notification, maxLength: number): string {

@@ -69,6 +69,12 @@ export const HTTP = {
   allowedNamespaces: optional('ALLOWED_NAMESPACES', listOf(NAMESPACE_NAME), 'Limits every sender. Unset: all.'),
   metricsAuth: variable('METRICS_AUTH', BOOLEAN, true, 'Whether `/metrics` needs credentials.'),
   perSecond: variable('RECOVERY_RATE_LIMIT', decimal(0.001), 50, 'Requests per second of each sender.'),
+  tenantEventsPerDay: variable(
+    'RECOVERY_TENANT_EVENTS_PER_DAY',
+    integer(1),
+    2000,
+    'Quota of each sender that has `namespaces` or `apps`.',
+  ),
   burst: variable('RECOVERY_RATE_BURST', integer(1), 100, 'Requests that a sender may make in a burst.'),
   oidcIssuer: variable(
     'GITHUB_OIDC_ISSUER',

@@ -30,7 +30,7 @@ import { measureHealthCheck } from './publish.ts';
 import { DEPLOYMENTS, PODS, REQUEST_TIMEOUT, readDeployment, withPods } from './workloads.ts';
 
 const CONCURRENT_PROBES = 8;
-/** Pods that stand for all of a Deployment's with the quorum `all`. */
+/** Pods that stand for all of a Deployment's in a verification. */
 const MAX_SAMPLE = 20;
 
 /** Checks the health of a Deployment once. `podsOf` picks the pods to probe. Throws ApiError or TransportError. */
@@ -38,7 +38,8 @@ export async function checkOnce(
   options: RecoveryOptions,
   deployment: Workload,
   signal: AbortSignal,
-  podsOf = currentPods,
+  podsOf = (workload: Workload): readonly KubernetesObject[] =>
+    currentPods(workload).filter(isRunning).slice(0, MAX_SAMPLE),
 ): Promise<HealthCheck> {
   const { healthSource, healthQuorum } = options.policy;
   const workload = await withPods(options.cluster, deployment, signal);
@@ -49,12 +50,16 @@ export async function checkOnce(
   const ready = statusCount(workload, 'readyReplicas');
   if (ready !== workload.desired)
     return { result: 'pending', detail: `${ready}/${workload.desired} replicas are ready` };
-  const pods = podsOf(workload).filter((pod) => fieldAt(pod, 'status', 'phase') === 'Running');
+  const pods = podsOf(workload);
   if (healthQuorum === 'any') return checkOfProbes(await probePods(options, pods, signal), 'any');
   const restarts = pods
     .flatMap(containerStatusesOf)
     .reduce<number>((sum, one) => sum + (numberAt(one, 'restartCount') ?? 0), 0);
-  return { ...checkOfProbes(await probePods(options, pods.slice(0, MAX_SAMPLE), signal), 'all'), restarts };
+  return { ...checkOfProbes(await probePods(options, pods, signal), 'all'), restarts };
+}
+
+function isRunning(pod: KubernetesObject): boolean {
+  return fieldAt(pod, 'status', 'phase') === 'Running';
 }
 
 async function assess(
@@ -130,7 +135,9 @@ export async function awaitHealthy(
   let progress: HealthProgress = { since, deadline: since + timeout, settle: 0 };
   try {
     for (;;) {
-      const check = await checkOnce(anyPod, await readDeployment(cluster, service, signal), signal, ({ pods }) => pods);
+      const check = await checkOnce(anyPod, await readDeployment(cluster, service, signal), signal, ({ pods }) =>
+        pods.filter(isRunning),
+      );
       // Ready replicas without a pod to probe count as a failed application check.
       const result = addCheck(
         progress,

@@ -14,6 +14,7 @@ export const KEYS = {
   circuit: (sender: string) => `${KEY_PREFIX}circuit:${sender}`,
   delivery: (sender: string, id: string) => `${KEY_PREFIX}delivery:${JSON.stringify([sender, id])}`,
   ciLock: `${KEY_PREFIX}ci-lock`,
+  ping: `${KEY_PREFIX}ping`,
   imported: `${KEY_PREFIX}imported`,
 } as const;
 

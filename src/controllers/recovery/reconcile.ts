@@ -21,12 +21,18 @@ import { KEYS, queueOf } from './keys.ts';
 import { parseRecord } from './records.ts';
 import { retry } from './retry.ts';
 import { awaitRollout, patch, verifyHealth, watchForRevert } from './rollback.ts';
+import type { SenderSlots } from './sender-slots.ts';
 import { type EngineContext, Step } from './step.ts';
 import { PreemptedError } from './transactions.ts';
 import { readDeployment, readLive, withPods } from './workloads.ts';
 
 /** Handles the timer of a recovery. The timer only says when to look; the stored phase says what to do. */
-export async function reconcile(context: EngineContext, lease: TimerLease, signal: AbortSignal): Promise<void> {
+export async function reconcile(
+  context: EngineContext,
+  slots: SenderSlots,
+  lease: TimerLease,
+  signal: AbortSignal,
+): Promise<void> {
   const { store, metrics } = context;
   const { queue, id } = lease;
   metrics.observe('recovery_timer_lag_seconds', {}, (lease.claimedAt - lease.dueAt) / SECOND);
@@ -36,10 +42,13 @@ export async function reconcile(context: EngineContext, lease: TimerLease, signa
     values: [value],
   } = await store.read([key]);
   const recovery = parseRecord<Recovery>(value);
-  const dueAt = recovery && queueOf(recovery.phase.name) === queue ? recovery.dueAt : undefined;
-  if (recovery !== undefined && dueAt !== undefined && dueAt <= now)
-    await runStep(new Step(context, recovery, signal, lease));
-  else await store.commit({ lease, expect: [{ key, value }], timers: [{ queue, id, dueAt }] });
+  let dueAt = recovery && queueOf(recovery.phase.name) === queue ? recovery.dueAt : undefined;
+  if (recovery !== undefined && dueAt !== undefined && dueAt <= now) {
+    if (await slots.tryRun(recovery.report.origin.sender, () => runStep(new Step(context, recovery, signal, lease))))
+      return;
+    dueAt = now + SECOND;
+  }
+  await store.commit({ lease, expect: [{ key, value }], timers: [{ queue, id, dueAt }] });
 }
 
 /** Does what the phase calls for, and stores the result. Throws StoreError, or the reason of the signal. */

@@ -25,12 +25,11 @@ import type { RecoveryOptions } from './options.ts';
 import { reconcile } from './reconcile.ts';
 import { parseRecord, scopeOf } from './records.ts';
 import type { ListQuery, RecoveryApi } from './recovery-api.ts';
+import { SenderSlots, WORKERS } from './sender-slots.ts';
 import type { EngineContext } from './step.ts';
 import { Transactions } from './transactions.ts';
 import { REQUEST_TIMEOUT, readDeployment } from './workloads.ts';
 
-/** Steps that one replica runs at once in each queue. */
-const WORKERS = 32;
 const SWEEP_INTERVAL = 30 * SECOND;
 const PING_TIMEOUT = 2 * SECOND;
 /** Most members that are read of an index without a limit from the caller. */
@@ -49,16 +48,16 @@ export class RecoveryEngine implements RecoveryApi, Runnable {
     const context = { ...options, transactions: new Transactions(options, wake) };
     this.#context = context;
     this.#intake = new Intake(context);
-    this.workers = [...new Set(Object.values(QUEUES))].map(
-      (queue) =>
-        new TimerWorker({
-          ...options,
-          queue,
-          concurrency: WORKERS,
-          leaseDuration: options.policy.leaseDuration,
-          handle: (lease, signal) => reconcile(context, lease, signal),
-        }),
-    );
+    this.workers = [...new Set(Object.values(QUEUES))].map((queue) => {
+      const slots = new SenderSlots();
+      return new TimerWorker({
+        ...options,
+        queue,
+        concurrency: WORKERS,
+        leaseDuration: options.policy.leaseDuration,
+        handle: (lease, signal) => reconcile(context, slots, lease, signal),
+      });
+    });
   }
 
   async run(signal: AbortSignal): Promise<void> {
@@ -176,7 +175,7 @@ export class RecoveryEngine implements RecoveryApi, Runnable {
   }
 
   isStoreReachable() {
-    return succeeds(this.#context.store.read([KEYS.imported]));
+    return succeeds(this.#context.transactions.ping());
   }
 
   isClusterReachable() {

@@ -1,9 +1,11 @@
+import { randomBytes } from 'node:crypto';
+import { SECOND } from '../../core/object/time-units.ts';
 import { serviceKey } from '../../core/recovery/recovery.ts';
 import type { Report } from '../../core/recovery/report.ts';
 import { Transition } from '../../core/recovery/transitions/transition.ts';
 import type { TimerLease, Write } from '../../ports/recovery-store.ts';
 import { Semaphore } from '../../runtime/semaphore.ts';
-import { queueOf } from './keys.ts';
+import { KEYS, queueOf } from './keys.ts';
 import type { RecoveryOptions } from './options.ts';
 import { publish } from './publish.ts';
 import { commitOf, readRecords, type Scope, type StoredRecords } from './records.ts';
@@ -29,6 +31,7 @@ export class Transactions {
   readonly #onDue: (queue: string) => void;
   /** Transactions of one service would only conflict with each other, so this process runs them in turn. */
   readonly #services = new Semaphore({ count: Number.POSITIVE_INFINITY, perGroup: 1 });
+  #hasFailedWrite = false;
 
   /** `onDue` is called when a commit has made a timer due. */
   constructor(options: RecoveryOptions, onDue: (queue: string) => void) {
@@ -39,6 +42,15 @@ export class Transactions {
   /** Resolves when the change is durable. Throws StoreError, or PreemptedError if the lease is lost. */
   run<Result>(scope: Scope, change: ChangeOf<Result>, lease?: TimerLease): Promise<Result> {
     return this.#services.run(() => this.#commit(scope, change, lease), { group: serviceKey(scope.service) });
+  }
+
+  /** Throws StoreError if the store doesn't work. A full one still reads, so after a failed write this writes about as much as an event. */
+  async ping(): Promise<void> {
+    const { store } = this.#options;
+    await store.read([KEYS.ping]);
+    if (!this.#hasFailedWrite) return;
+    await store.commit({ writes: [{ key: KEYS.ping, value: randomBytes(32 * 1024).toString('hex'), ttl: SECOND }] });
+    this.#hasFailedWrite = false;
   }
 
   async #commit<Result>(scope: Scope, change: ChangeOf<Result>, lease?: TimerLease): Promise<Result> {
@@ -53,7 +65,12 @@ export class Transactions {
       } = change(records, (report) => new Transition(records, report, environment));
       if (transition === undefined) return result;
       const commit = commitOf(records, transition, outbox);
-      const outcome = await store.commit({ ...commit, writes: [...commit.writes, ...writes], lease });
+      const outcome = await store
+        .commit({ ...commit, writes: [...commit.writes, ...writes], lease })
+        .catch((error: unknown) => {
+          this.#hasFailedWrite = true;
+          throw error;
+        });
       if (outcome === 'fenced') throw new PreemptedError();
       if (outcome === 'conflict') continue;
       publish(this.#options, records, transition);

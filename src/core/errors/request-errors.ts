@@ -41,6 +41,11 @@ export const REQUEST_ERRORS = {
   delivery_conflict: { status: 409, detail: 'The delivery id was used with another body; give each event its own' },
   body_too_large: { status: 413, detail: 'The body is too large; send at most 256 KiB' },
   not_json: { status: 415, detail: 'Send uncompressed JSON with Content-Type: application/json' },
+  quota_exceeded: {
+    status: 429,
+    detail: 'The sender has used up its daily quota; raise RECOVERY_TENANT_EVENTS_PER_DAY',
+    retryAfter: 60,
+  },
   rate_limited: { status: 429, retryAfter: 1, detail: 'The sender made too many requests; retry later' },
   too_many_checks: { status: 429, retryAfter: 5, detail: 'The sender runs too many health checks; retry later' },
   internal_error: { status: 500, detail: "Internal error; report it with convoy's log" },

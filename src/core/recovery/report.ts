@@ -75,7 +75,12 @@ export function reportOf(event: DeploymentEvent, origin: Origin, { now, runId, a
     version: event.version,
     status: event.status,
     failureType: event.failure_type || undefined,
-    origin: { sender: origin.sender, workflows: origin.workflows, repository: isGitHub ? repository : undefined },
+    origin: {
+      sender: origin.sender,
+      isTenant: origin.isTenant,
+      workflows: origin.workflows,
+      repository: isGitHub ? repository : undefined,
+    },
     runId,
     attempt: statedAttempt ?? attempt,
     isAttemptKnown: statedAttempt !== undefined,

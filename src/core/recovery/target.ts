@@ -34,7 +34,10 @@ export function previousVersion(situation: Situation, workload?: Workload): Targ
   return undefined;
 }
 
-function* candidates({ lastSuccessful, history, policy }: Situation, workload?: Workload): Generator<Candidate> {
+function* candidates(
+  { lastSuccessful, history, policy, report }: Situation,
+  workload?: Workload,
+): Generator<Candidate> {
   const container = workload?.container;
   const verified = history.verified
     .filter((good) => container === undefined || good.container === container.name)
@@ -46,7 +49,11 @@ function* candidates({ lastSuccessful, history, policy }: Situation, workload?: 
       }),
     );
   if (lastSuccessful !== undefined) {
-    yield verified.find(({ version }) => version === lastSuccessful) ?? { version: lastSuccessful, trust: 'claimed' };
+    const good = verified.find(({ version }) => version === lastSuccessful);
+    if (good !== undefined) yield good;
+    // Otherwise the right to report would be a right to deploy any tag.
+    else if (!report.origin.isTenant || workload === undefined || hasRun(lastSuccessful, workload, policy))
+      yield { version: lastSuccessful, trust: 'claimed' };
   }
   yield* verified;
   if (workload === undefined || container === undefined) return;
@@ -55,6 +62,12 @@ function* candidates({ lastSuccessful, history, policy }: Situation, workload?: 
     const image = imageOf(replicaSet, container.name) ?? '';
     if (version && image !== container.image && parseImage(image)) yield { version, image, trust: 'unproven' };
   }
+}
+
+function hasRun(version: string, { replicaSets, container }: Workload, policy: Policy): boolean {
+  return replicaSets.some(
+    (replicaSet) => versionOf(imageOf(replicaSet, container?.name ?? '') ?? '', policy) === version,
+  );
 }
 
 /** Sorts by creation time. That has whole seconds, so the revision breaks ties. */

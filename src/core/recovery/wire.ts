@@ -22,6 +22,8 @@ export interface DeploymentEvent {
 export interface Origin {
   /** The name of the sender's credentials, or `anonymous`. */
   readonly sender: string;
+  /** The sender is limited to some services, and not trusted to name a version that never ran. */
+  readonly isTenant?: boolean | undefined;
   /** The repository of the event's run, which the sender is allowed to re-run. Undefined: there is none. */
   readonly repository: string | undefined;
   /** Paths of the workflows that the sender may re-run. Undefined: all. */

@@ -2,13 +2,15 @@ import type { IncomingHttpHeaders } from 'node:http';
 import type { FastifyRequest } from 'fastify';
 import { RequestError } from '../../core/errors/request-errors.ts';
 import { asString } from '../../core/object/fields.ts';
+import { DAY, SECOND } from '../../core/object/time-units.ts';
 import { isLoopback } from '../../core/source/index.ts';
 import { Authenticator, GITHUB_SIGNATURE, STANDARD_SIGNATURE } from './authenticator.ts';
-import { MAX_BODY_BYTES, parseBody, readBody } from './body.ts';
+import { MAX_BODY_BYTES, MAX_VALUES, parseBody, readBody, weighBody } from './body.ts';
 import { Caller } from './caller.ts';
 import { InFlightLimit, RateLimit } from './limits.ts';
 import type { Listener, RecoveryApiOptions } from './options.ts';
 import { ANONYMOUS, type Identity, SCOPES, type Scope } from './sender.ts';
+import { ValidationError } from './validation.ts';
 
 declare module 'fastify' {
   interface FastifyContextConfig {
@@ -18,6 +20,8 @@ declare module 'fastify' {
     /** A header that may hold the bearer token. */
     tokenHeader?: string;
     maxBodyBytes?: number;
+    /** Requests leave records in the store, so they count against the daily quota of a tenant. */
+    isStored?: boolean;
   }
   interface FastifyRequest {
     /** Not set on public routes. */
@@ -31,6 +35,8 @@ const ANYBODY: Identity = { sender: { name: ANONYMOUS, scopes: SCOPES } };
 /** Bodies above the usual limit that are read at once, for each sender and for all unverified requests together. */
 const MAX_LARGE_BODIES = 4;
 const UNVERIFIED = '';
+/** A larger body counts as several events. */
+const BYTES_PER_EVENT = 2048;
 
 export function isWebhook(route: string | undefined): boolean {
   return route?.startsWith('/webhook/') === true;
@@ -42,13 +48,16 @@ export class Admission {
   readonly #anonymous: Listener['anonymous'];
   readonly #authenticator: Authenticator;
   readonly #rate: RateLimit;
+  readonly #quota: RateLimit;
   readonly #largeBodies = new InFlightLimit(MAX_LARGE_BODIES, 'overloaded');
 
   constructor(options: RecoveryApiOptions, { anonymous }: Listener) {
     this.#options = options;
     this.#anonymous = anonymous;
     this.#authenticator = new Authenticator(options);
-    this.#rate = new RateLimit(options.clock, options.settings.http.rateLimit);
+    const { rateLimit, tenantEventsPerDay: perDay } = options.settings.http;
+    this.#rate = new RateLimit(options.clock, rateLimit, 'rate_limited');
+    this.#quota = new RateLimit(options.clock, { perSecond: (perDay * SECOND) / DAY, burst: perDay }, 'quota_exceeded');
   }
 
   /** Sets the caller and the body of a request. Throws RequestError or ValidationError. */
@@ -66,7 +75,18 @@ export class Admission {
     request.caller.requireScope(...scopes);
     if (request.method !== 'POST') return;
     request.rawBody ??= await this.#read(request, identity.sender.name, maxBodyBytes);
+    this.#chargeForBody(request);
     request.body = parseBody(request.rawBody, headers);
+  }
+
+  #chargeForBody({ caller, rawBody, routeOptions }: FastifyRequest): void {
+    const { name } = caller.sender;
+    const { cost, isTooComplex } = weighBody(rawBody);
+    this.#rate.charge(name, cost);
+    if (isTooComplex)
+      throw new ValidationError({ type: 'too_large', loc: ['body'], msg: `must have at most ${MAX_VALUES} values` });
+    if (caller.isTenant && routeOptions.config.isStored)
+      this.#quota.take(name, Math.ceil(rawBody.length / BYTES_PER_EVENT));
   }
 
   /** Signatures don't cover the path. They count only for webhooks, so that nobody can replay one as a command. */

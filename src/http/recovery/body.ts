@@ -5,8 +5,11 @@ import { SECOND } from '../../core/object/time-units.ts';
 import { isDeeperThan, ValidationError } from './validation.ts';
 
 export const MAX_BODY_BYTES = 256 * 1024;
-/** The largest payload that GitHub delivers. */
-export const MAX_PUSH_BYTES = 25 * 1024 * 1024;
+export const MAX_PUSH_BYTES = 5 * 1024 * 1024;
+/** Parsing blocks the process for a time that grows with the number of values, more than with their size. */
+export const MAX_VALUES = 50_000;
+const VALUES_PER_REQUEST = 1000;
+const BYTES_PER_REQUEST = 64 * 1024;
 export const READ_TIMEOUT = 10 * SECOND;
 const MAX_DEPTH = 16;
 
@@ -34,6 +37,19 @@ export async function readBody(request: IncomingMessage, limit: number): Promise
     request.off('data', collect);
     chunks.length = 0;
   }
+}
+
+/** Returns how many further requests a body counts as, and whether it has too many values to be parsed. */
+export function weighBody(bytes: Buffer): { readonly cost: number; readonly isTooComplex: boolean } {
+  let values = 0;
+  for (const separator of Buffer.from(',[{')) {
+    for (let at = bytes.indexOf(separator); at >= 0 && values <= MAX_VALUES; at = bytes.indexOf(separator, at + 1))
+      values += 1;
+  }
+  return {
+    cost: Math.floor(values / VALUES_PER_REQUEST + bytes.length / BYTES_PER_REQUEST),
+    isTooComplex: values > MAX_VALUES,
+  };
 }
 
 /** Returns the JSON value of a body; `{}` if it is empty. Throws RequestError or ValidationError. */

@@ -26,6 +26,11 @@ export class Caller {
     this.#options = options;
   }
 
+  /** A tenant is a sender that is limited to some namespaces or apps. */
+  get isTenant(): boolean {
+    return this.sender.namespaces !== undefined || this.sender.apps !== undefined;
+  }
+
   /** Requires one of the scopes. */
   requireScope(...scopes: readonly Scope[]): void {
     if (!scopes.some((scope) => this.sender.scopes.includes(scope))) throw new RequestError('scope_missing');

@@ -48,14 +48,18 @@ export function addRollbackRoute(app: App, { api, draining }: RouteContext): voi
     }),
     response: responses(Succeeded),
   };
-  app.post('/rollback', { schema, config: { scopes: ['rollback'] } }, async ({ body, caller }, reply) => {
-    const service = caller.requireService(body.namespace, body.deployment_name);
-    const rollback = { service, version: body.target_version, force: body.force ?? false, reason: body.reason };
-    return respond(
-      reply,
-      await whileConnected(reply, draining, (signal) => api.rollback(rollback, caller.sender.name, signal)),
-    );
-  });
+  app.post(
+    '/rollback',
+    { schema, config: { scopes: ['rollback'], isStored: true } },
+    async ({ body, caller }, reply) => {
+      const service = caller.requireService(body.namespace, body.deployment_name);
+      const rollback = { service, version: body.target_version, force: body.force ?? false, reason: body.reason };
+      return respond(
+        reply,
+        await whileConnected(reply, draining, (signal) => api.rollback(rollback, caller.sender.name, signal)),
+      );
+    },
+  );
 }
 
 export function addRetryRoute(app: App, { api }: RouteContext): void {
@@ -64,7 +68,7 @@ export function addRetryRoute(app: App, { api }: RouteContext): void {
     body: ServiceParams,
     response: responses(Succeeded),
   };
-  app.post('/retry', { schema, config: { scopes: ['rollback'] } }, async ({ body, caller }, reply) => {
+  app.post('/retry', { schema, config: { scopes: ['rollback'], isStored: true } }, async ({ body, caller }, reply) => {
     const service = caller.requireService(body.namespace, body.deployment_name);
     return respond(reply, await api.retry(service, caller.sender.name));
   });

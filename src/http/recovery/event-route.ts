@@ -15,19 +15,24 @@ const MAX_METADATA_BYTES = 16 * 1024;
 
 export function addEventRoute(app: App, { api }: RouteContext): void {
   const schema = { summary: 'Report a deployment', body: EventBody, response: responses(Answer, { 202: Accepted }) };
-  app.post('/webhook/deployment', { schema, config: { scopes: ['report'] } }, async (request, reply) => {
-    const { body, caller } = request;
-    caller.requireService(body.namespace, body.app_name);
-    const answer = await api.report(eventOf(body, caller.run), {
-      sender: caller.sender.name,
-      repository: caller.requireRepository(body.metadata?.repository ?? undefined),
-      workflows: caller.sender.workflows,
-      delivery: deliveryOf(request),
-    });
-    if (answer === 'conflict') throw new RequestError('delivery_conflict');
-    reply.statusCode = answer.status === 'accepted' ? 202 : 200;
-    return answer;
-  });
+  app.post(
+    '/webhook/deployment',
+    { schema, config: { scopes: ['report'], isStored: true } },
+    async (request, reply) => {
+      const { body, caller } = request;
+      caller.requireService(body.namespace, body.app_name);
+      const answer = await api.report(eventOf(body, caller.run), {
+        sender: caller.sender.name,
+        repository: caller.requireRepository(body.metadata?.repository ?? undefined),
+        isTenant: caller.isTenant,
+        workflows: caller.sender.workflows,
+        delivery: deliveryOf(request),
+      });
+      if (answer === 'conflict') throw new RequestError('delivery_conflict');
+      reply.statusCode = answer.status === 'accepted' ? 202 : 200;
+      return answer;
+    },
+  );
 }
 
 function eventOf(body: Static<typeof EventBody>, ownRun: Identity['run']): DeploymentEvent {

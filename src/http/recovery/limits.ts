@@ -7,21 +7,30 @@ import type { HttpSettings } from './options.ts';
 export class RateLimit {
   readonly #buckets = new Map<string, { readonly tokens: number; readonly at: number }>();
   readonly #clock: Clock;
+  readonly #reason: RequestError['reason'];
   readonly #rate: HttpSettings['rateLimit'];
 
-  constructor(clock: Clock, rate: HttpSettings['rateLimit']) {
+  constructor(clock: Clock, rate: HttpSettings['rateLimit'], reason: RequestError['reason']) {
+    this.#reason = reason;
     this.#clock = clock;
     this.#rate = rate;
   }
 
-  /** Takes a token, or throws RequestError. */
-  take(key: string): void {
+  /** Takes tokens if at least one is left, or throws RequestError. */
+  take(key: string, cost = 1): void {
+    if (this.#available(key) < 1) throw new RequestError(this.#reason);
+    this.charge(key, cost);
+  }
+
+  /** Takes tokens even if that leaves a debt. */
+  charge(key: string, cost: number): void {
+    this.#buckets.set(key, { tokens: this.#available(key) - cost, at: this.#clock.now() });
+  }
+
+  #available(key: string): number {
     const { perSecond, burst } = this.#rate;
-    const now = this.#clock.now();
-    const { tokens, at } = this.#buckets.get(key) ?? { tokens: burst, at: now };
-    const available = Math.min(burst, tokens + ((now - at) / SECOND) * perSecond);
-    if (available < 1) throw new RequestError('rate_limited');
-    this.#buckets.set(key, { tokens: available - 1, at: now });
+    const bucket = this.#buckets.get(key);
+    return bucket ? Math.min(burst, bucket.tokens + ((this.#clock.now() - bucket.at) / SECOND) * perSecond) : burst;
   }
 }
 

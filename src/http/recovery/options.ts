@@ -22,6 +22,7 @@ export interface HttpSettings {
   /** Undefined: all. */
   readonly allowedNamespaces: readonly string[] | undefined;
   readonly metricsAuth: boolean;
+  readonly tenantEventsPerDay: number;
   /** Of each sender. */
   readonly rateLimit: { readonly perSecond: number; readonly burst: number };
 }

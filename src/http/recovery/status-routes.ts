@@ -57,7 +57,7 @@ export function addMetricsRoute(app: App, { telemetry, settings }: RouteContext)
     response: responses({ content: { 'text/plain': { schema: Text } } }),
   };
   app.get('/metrics', { schema, config: metricsAuth ? READ : PUBLIC }, async ({ caller }, reply) => {
-    if (metricsAuth && (caller.sender.namespaces || caller.sender.apps)) throw new RequestError('metrics_forbidden');
+    if (metricsAuth && caller.isTenant) throw new RequestError('metrics_forbidden');
     const text = await telemetry.text();
     return reply.type(telemetry.contentType).send(text);
   });
