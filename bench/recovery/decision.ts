@@ -2,7 +2,7 @@ import { readLive } from '../../src/controllers/recovery/workloads.ts';
 import { MINUTE } from '../../src/core/object/time-units.ts';
 import { CLOSED_CIRCUIT } from '../../src/core/recovery/circuit.ts';
 import { decide } from '../../src/core/recovery/decide.ts';
-import type { Situation } from '../../src/core/recovery/evidence.ts';
+import type { DecisionInput } from '../../src/core/recovery/evidence.ts';
 import { DEFAULT_POLICY } from '../../src/core/recovery/policy.ts';
 import { reportOf } from '../../src/core/recovery/report.ts';
 import { emptyHistory } from '../../src/core/recovery/service-history.ts';
@@ -17,14 +17,14 @@ const LAST_FAILURE = DEFAULT_POLICY.maxRetries + 1;
 
 /** Measures the pure decision with all its guards, on objects of the sandbox. */
 export async function* measureDecision(): AsyncIterable<Figure> {
-  const first = situationOf(1, 'v1');
+  const first = inputOf(1, 'v1');
   yield judge(
     'decision to retry',
     timeCalls(() => 'backoff' in decide(first, {})),
   );
 
   const live = await liveWith(10);
-  const last = situationOf(LAST_FAILURE, 'v1');
+  const last = inputOf(LAST_FAILURE, 'v1');
   yield judge(
     'decision to roll back, 10 ReplicaSets',
     timeCalls(() => 'plan' in decide(last, { live })),
@@ -35,7 +35,7 @@ export async function* measureDecision(): AsyncIterable<Figure> {
     `median ${median(timeCalls(() => JSON.parse(json), 1000)).toFixed(1)} µs`,
   );
 
-  const unknown = situationOf(LAST_FAILURE, undefined);
+  const unknown = inputOf(LAST_FAILURE, undefined);
   const search = (among: typeof live) => median(timeCalls(() => 'plan' in decide(unknown, { live: among }), 2000));
   const [few, many] = [search(live), search(await liveWith(100))];
   const times = ` (${many.toFixed(0)} µs, ${few.toFixed(0)} µs)`;
@@ -64,7 +64,7 @@ async function liveWith(replicaSets: number) {
   return live;
 }
 
-function situationOf(failures: number, lastSuccessful: string | undefined): Situation {
+function inputOf(failures: number, lastSuccessful: string | undefined): DecisionInput {
   const now = Date.now();
   const event = newEvent({ ...RETRIED, app_name: SERVICE.name, version: 'v2' });
   const origin = { sender: 'ci', repository: REPOSITORY };

@@ -3,7 +3,7 @@ import { parseDeploymentState, serviceOf } from '../../core/recovery/deployment-
 import { backoff } from '../../core/recovery/policy.ts';
 import { recoveryId } from '../../core/recovery/recovery.ts';
 import { reportOf, runIdOf } from '../../core/recovery/report.ts';
-import { announce } from '../../core/recovery/service-history.ts';
+import { recordDeployment } from '../../core/recovery/service-history.ts';
 import type { Transition } from '../../core/recovery/transitions/transition.ts';
 import type { DeploymentState } from '../../core/recovery/wire.ts';
 import { KEYS } from './keys.ts';
@@ -46,7 +46,7 @@ function resume(t: Transition, state: DeploymentState): void {
   t.deployment = state;
   t.enter({ name: 'Done' });
   if (state.status === 'success') {
-    announce(t.history, { recoveryId: recovery.id, version: state.version, began: recovery.began });
+    recordDeployment(t.history, { recoveryId: recovery.id, version: state.version, began: recovery.began });
   } else if (state.status === 'rolling_back') {
     t.stop({ reason: 'rollback_failed', detail: 'MANA stopped during the rollback; check the Deployment' });
   } else if (state.status === 'retry_scheduled' && report.runId !== undefined) {

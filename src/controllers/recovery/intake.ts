@@ -1,7 +1,7 @@
 import { parseRecord } from '../../core/object/parse-record.ts';
 import { currentState, serviceOf } from '../../core/recovery/deployment-state.ts';
 import { type Recovery, recoveryId } from '../../core/recovery/recovery.ts';
-import { factOf, reportOf, runIdOf } from '../../core/recovery/report.ts';
+import { eventKeyOf, reportOf, runIdOf } from '../../core/recovery/report.ts';
 import { acceptEvent, isDuplicate } from '../../core/recovery/transitions/accept.ts';
 import { answerTo } from '../../core/recovery/transitions/transition.ts';
 import type { Answer, DeploymentEvent, Origin } from '../../core/recovery/wire.ts';
@@ -15,13 +15,13 @@ import { type EngineContext, Step } from './step.ts';
 /** What is remembered of a delivery id. */
 interface Delivery {
   readonly digest: string;
-  readonly fact: string;
+  readonly eventKey: string;
   readonly answer: Answer;
 }
 
 interface Stored {
   readonly recovery: Recovery;
-  readonly fact: string;
+  readonly eventKey: string;
   readonly answer: Answer;
   readonly isDuplicate: boolean;
 }
@@ -45,10 +45,10 @@ export class Intake {
       result,
     });
     if (stored === 'conflict') return stored;
-    const { recovery, fact } = stored;
+    const { recovery, eventKey } = stored;
     const isUndecided =
       stored.answer.status === 'accepted' && recovery.phase.name === 'Deciding' && !recovery.phase.isBlocked;
-    const answer = (isUndecided ? answerTo(await this.#decide(recovery), fact) : undefined) ?? stored.answer;
+    const answer = (isUndecided ? answerTo(await this.#decide(recovery), eventKey) : undefined) ?? stored.answer;
     return stored.isDuplicate ? { ...answer, duplicate: true } : answer;
   }
 
@@ -69,23 +69,23 @@ export class Intake {
       if (isRepeat) t.audit('duplicate_ignored');
       else acceptEvent(t, event.metadata ?? {});
 
-      const fact = delivered?.fact ?? factOf(t.report);
+      const eventKey = delivered?.eventKey ?? eventKeyOf(t.report);
       const first = delivered?.answer ?? {
         status: 'accepted',
         deployment_id: deploymentId,
         recovery_id: scope.recoveryId,
       };
-      const answer = first.status === 'accepted' ? (answerTo(t.recovery, fact) ?? first) : first;
+      const answer = first.status === 'accepted' ? (answerTo(t.recovery, eventKey) ?? first) : first;
       const writes = deliveryKey
         ? [
             {
               key: deliveryKey,
-              value: JSON.stringify({ digest: delivery?.digest, fact, answer }),
+              value: JSON.stringify({ digest: delivery?.digest, eventKey, answer }),
               ttl: RETENTION.delivery,
             },
           ]
         : [];
-      return { transition: t, writes, result: { recovery: t.recovery, fact, answer, isDuplicate: isRepeat } };
+      return { transition: t, writes, result: { recovery: t.recovery, eventKey, answer, isDuplicate: isRepeat } };
     });
   }
 

@@ -4,7 +4,7 @@ import {
   applyRerun,
   applyRun,
   auditRerun,
-  mayRetry,
+  confirmRetry,
   rateLimitDelay,
   refuseRetry,
 } from '../../core/recovery/transitions/retry.ts';
@@ -28,7 +28,7 @@ export async function retry(step: Step, phase: Waiting): Promise<void> {
   if (ci === undefined || id === undefined || repository === undefined) {
     return step.commit((t) => t.stop({ reason: 'ci_not_configured' }));
   }
-  if (!(await step.commit((t) => mayRetry(t, phase)))) return;
+  if (!(await step.commit((t) => confirmRetry(t, phase)))) return;
   if (phase.hasPassed && phase.isHealthy === undefined) {
     // Not under the lock: the pods of one team must not delay the retries of another.
     const isHealthy = await isRunningHealthy(step.context, step.recovery, step.signal).catch(() => false);

@@ -7,7 +7,7 @@ import {
   applyPatched,
   applyRollout,
   applyWatch,
-  mayPatch,
+  confirmPatch,
 } from '../../core/recovery/transitions/rollback.ts';
 import { type Workload, workloadOf } from '../../core/recovery/workload.ts';
 import { ApiError, STATUS_CODES } from '../../ports/errors.ts';
@@ -35,7 +35,7 @@ export async function patch(step: Step, phase: PhaseOf<'Patching'>): Promise<voi
   for (let conflicts = 0; conflicts < MAX_CONFLICTS; conflicts += 1) {
     const deployment = await read(step);
     const workload = policy.templateDrift === 'alert' ? await withReplicaSets(cluster, deployment, signal) : deployment;
-    if (!(await step.commit((t) => mayPatch(t, plan, workload)))) return;
+    if (!(await step.commit((t) => confirmPatch(t, plan, workload)))) return;
     const operations = rollbackPatch(workload, plan, policy);
     const body = JSON.stringify(operations);
     // A failed `test` and an invalid result are both 422. If the tests still hold, it was the result.

@@ -40,7 +40,7 @@ function decided(failure: Failure, policy: Partial<Policy> = {}) {
     knownBad: failure.knownBad.map((one) => ({ version: one, at: now })),
     lastRollback: restored && { from: 'v0', to: restored, at: now },
   };
-  const situation = new Transition(
+  const input = new Transition(
     {
       now,
       history,
@@ -66,10 +66,9 @@ function decided(failure: Failure, policy: Partial<Policy> = {}) {
     { policy: { ...DEFAULT_POLICY, maxRetries, ...policy }, hasCi: true, random: 0 },
   );
   const deployment = { spec: { template: { spec: { containers: [{ name: 'web', image: `web:${running}` }] } } } };
-  const before = JSON.stringify(situation);
-  const decision = decide(situation, { live: running ? workloadOf(deployment) : { unreadable: 'down' }, isHealthy });
-  if ('need' in decision || JSON.stringify(situation) !== before)
-    throw new Error('the decision is incomplete or impure');
+  const before = JSON.stringify(input);
+  const decision = decide(input, { live: running ? workloadOf(deployment) : { unreadable: 'down' }, isHealthy });
+  if ('need' in decision || JSON.stringify(input) !== before) throw new Error('the decision is incomplete or impure');
   if ('plan' in decision) return { action: 'rollback', target: decision.plan.to.version };
   return { action: 'backoff' in decision ? 'retry' : REASONS[decision.reason].action };
 }

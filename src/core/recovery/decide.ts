@@ -1,5 +1,5 @@
 import { isTag } from '../object/image-reference.ts';
-import type { Need, Observation, Situation, WorkloadRead } from './evidence.ts';
+import type { DecisionInput, Need, Observation, WorkloadRead } from './evidence.ts';
 import { guardRetry, guardRollback, isBlocked, isRestoredVersion, type PlannedRollback } from './guards.ts';
 import { backoff, type Policy } from './policy.ts';
 import type { Outcome } from './reasons.ts';
@@ -14,15 +14,15 @@ import type { Container, Workload } from './workload.ts';
 export type Decision = { readonly backoff: number } | PlannedRollback | Outcome;
 
 /** Decides about a failure that `retryCount` already includes. The order of the checks is MANA's, and a contract. */
-export function decide(situation: Situation, { live, isHealthy }: Observation): Decision | Need {
-  const { report, recovery, policy } = situation;
+export function decide(input: DecisionInput, { live, isHealthy }: Observation): Decision | Need {
+  const { report, recovery, policy } = input;
   const failureClass = FAILURE_CLASSES.get(report.failureType);
   if (failureClass === undefined) return { reason: 'failure_type_unknown', detail: report.failureType };
   if (recovery.hasFailedMigration) return { reason: 'migration' };
 
-  if (recovery.retryCount <= policy.maxRetries && isRetried(situation)) {
+  if (recovery.retryCount <= policy.maxRetries && isRetried(input)) {
     if (report.runId === undefined) return { reason: 'missing_workflow_run_id' };
-    const refusal = guardRetry(situation, 'automatic');
+    const refusal = guardRetry(input, 'automatic');
     if (refusal === undefined) return { backoff: backoff(recovery.retryCount, policy) };
     if (refusal.reason !== 'ci_not_configured' || policy.onRetryRefused === 'alert') return refusal;
   }
@@ -32,7 +32,7 @@ export function decide(situation: Situation, { live, isHealthy }: Observation): 
   if (recovery.retryCount <= (policy.rollbackThreshold ?? 0)) return { reason: 'threshold_not_reached' };
 
   if (live === undefined) return { need: 'live' };
-  const target = previousVersion(situation, 'unreadable' in live ? undefined : live);
+  const target = previousVersion(input, 'unreadable' in live ? undefined : live);
   if (target === undefined)
     return { reason: 'no_previous_version', detail: 'unreadable' in live ? live.unreadable : undefined };
   if ('unreadable' in live) return { reason: 'live_unreadable', detail: live.unreadable };
@@ -41,15 +41,15 @@ export function decide(situation: Situation, { live, isHealthy }: Observation): 
   if (!isTag(tagOf(report.version, policy))) return { reason: 'version_unmappable', detail: report.version };
   const isRunning = isReportedImage(container.image, report, policy);
   if (isRunning === undefined) return { reason: 'live_not_comparable', detail: container.image };
-  if (!isRunning) return notRunning(situation, container.image);
+  if (!isRunning) return notRunning(input, container.image);
 
   if (isHealthy === undefined && policy.onConflict.includes(report.failureType ?? '')) return { need: 'isHealthy' };
-  const plan = planRollback(situation, { workload: live, container, target, trigger: 'automatic' });
-  return guardRollback(situation, { workload: live, plan, isHealthy }) ?? { plan, workload: live };
+  const plan = planRollback(input, { workload: live, container, target, trigger: 'automatic' });
+  return guardRollback(input, { workload: live, plan, isHealthy }) ?? { plan, workload: live };
 }
 
 /** Notifies unless a rollback explains the skip: the sender may name versions wrongly, or the running one may be broken too. */
-function notRunning({ history, policy }: Situation, image: string): Outcome {
+function notRunning({ history, policy }: DecisionInput, image: string): Outcome {
   const running = versionOf(image, policy);
   const skip = { reason: 'not_running', detail: `the image is ${image}` } as const;
   if (history.failed.includes(running))
@@ -57,10 +57,10 @@ function notRunning({ history, policy }: Situation, image: string): Outcome {
   return history.lastRollback?.to === running ? { ...skip, severity: 'none' } : skip;
 }
 
-function isRetried({ report, recovery: { id, phase }, history, policy }: Situation): boolean {
+function isRetried({ report, recovery: { id, phase }, history, policy }: DecisionInput): boolean {
   if (phase.name === 'Deciding' && phase.isRetryRefused) return false;
   // A re-run would deploy the commit that was just rolled back.
-  if (history.heldRun?.recoveryId === id && !policy.strictMana) return false;
+  if (history.rolledBackRun?.recoveryId === id && !policy.strictMana) return false;
   const failureClass = FAILURE_CLASSES.get(report.failureType);
   if (failureClass === 'build') return policy.retryBuild;
   return failureClass === 'unhealthy' ? policy.retryUnhealthy : failureClass !== 'migration';
@@ -71,7 +71,7 @@ export function isStale({ sentAt, receivedAt }: Report, { maxEventAge }: Policy)
 }
 
 /** Decides about a failure that arrived too late to act on. A person should still know if the failed version is running. */
-export function decideStale({ report, policy }: Situation, { live }: Observation): Outcome | Need {
+export function decideStale({ report, policy }: DecisionInput, { live }: Observation): Outcome | Need {
   if (live === undefined) return { need: 'live' };
   const image = 'unreadable' in live ? undefined : live.container?.image;
   if (image === undefined || !isReportedImage(image, report, policy)) return { reason: 'stale_event' };
@@ -85,24 +85,24 @@ export function decideStale({ report, policy }: Situation, { live }: Observation
 
 /** Decides about a rollback that a person asks for. */
 export function decideManual(
-  situation: Situation,
+  input: DecisionInput,
   { version, force }: ManualRollback,
   live: WorkloadRead,
 ): PlannedRollback | Outcome {
-  if (isBlocked(situation)) return { reason: 'recovery_in_progress' };
+  if (isBlocked(input)) return { reason: 'recovery_in_progress' };
   if ('unreadable' in live) return { reason: 'live_unreadable', detail: live.unreadable };
   const { container } = live;
   if (container === undefined) return { reason: 'container_ambiguous' };
-  if (version !== undefined && !isTag(tagOf(version, situation.policy)))
+  if (version !== undefined && !isTag(tagOf(version, input.policy)))
     return { reason: 'version_unmappable', detail: version };
-  const target = version === undefined ? previousVersion(situation, live) : { version };
+  const target = version === undefined ? previousVersion(input, live) : { version };
   if (target === undefined) return { reason: 'no_previous_version' };
-  const plan = planRollback(situation, { workload: live, container, target, trigger: force ? 'forced' : 'manual' });
+  const plan = planRollback(input, { workload: live, container, target, trigger: force ? 'forced' : 'manual' });
   // A request that is sent twice must not go back two versions.
-  if (version === undefined && !force && isRestoredVersion(situation, { workload: live, plan })) {
+  if (version === undefined && !force && isRestoredVersion(input, { workload: live, plan })) {
     return { reason: 'rollback_of_rollback', detail: 'name a version to go back further' };
   }
-  return guardRollback(situation, { workload: live, plan }) ?? { plan, workload: live };
+  return guardRollback(input, { workload: live, plan }) ?? { plan, workload: live };
 }
 
 interface RollbackChoice {
@@ -112,8 +112,8 @@ interface RollbackChoice {
   readonly trigger: RollbackPlan['trigger'];
 }
 
-function planRollback(situation: Situation, { workload, container, target, trigger }: RollbackChoice): RollbackPlan {
-  const { recovery, report, policy, now } = situation;
+function planRollback(input: DecisionInput, { workload, container, target, trigger }: RollbackChoice): RollbackPlan {
+  const { recovery, report, policy, now } = input;
   const image = targetImage(container.image, target, policy);
   return {
     id: `${recovery.id}@${now}`,

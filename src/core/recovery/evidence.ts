@@ -6,7 +6,7 @@ import type { ServiceHistory } from './service-history.ts';
 import type { Workload } from './workload.ts';
 
 /** What the store knows when a decision is taken. */
-export interface Situation {
+export interface DecisionInput {
   /** ms since 1970. */
   readonly now: number;
   readonly policy: Policy;

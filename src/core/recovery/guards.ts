@@ -2,7 +2,7 @@ import { asTime } from '../object/fields.ts';
 import { isWithin } from '../object/time-units.ts';
 import { RELEASE_ID } from '../release/names.ts';
 import { isOpen, isOverloaded, withRollback } from './circuit.ts';
-import type { Situation } from './evidence.ts';
+import type { DecisionInput } from './evidence.ts';
 import { reconcilerOf } from './owner.ts';
 import type { Outcome, Reason } from './reasons.ts';
 import { type RollbackPlan, serviceKey } from './recovery.ts';
@@ -20,8 +20,8 @@ interface Guard<Subject> {
   /** Also checked with STRICT_MANA. */
   readonly always?: true;
   /** Returns true or a detail for the message if the guard stops the effect. */
-  readonly applies: (situation: Situation, subject: Subject) => boolean | string | undefined;
-  readonly reason: Reason | ((situation: Situation, subject: Subject) => Reason);
+  readonly applies: (input: DecisionInput, subject: Subject) => boolean | string | undefined;
+  readonly reason: Reason | ((input: DecisionInput, subject: Subject) => Reason);
 }
 
 export interface PlannedRollback {
@@ -35,7 +35,7 @@ const UNFORCED: readonly Trigger[] = ['automatic', 'manual'];
 const ALL: readonly Trigger[] = ['automatic', 'manual', 'forced'];
 
 const COMMON_GUARDS: readonly Guard<unknown>[] = [
-  { reason: 'superseded', when: UNFORCED, applies: (situation) => newerDeployment(situation) },
+  { reason: 'superseded', when: UNFORCED, applies: (input) => newerDeployment(input) },
   {
     reason: 'expired',
     when: ALL,
@@ -125,27 +125,27 @@ const ROLLBACK_GUARDS: readonly Guard<PlannedRollback>[] = [
 ];
 
 /** Returns why a retry must not happen, if there is a reason. */
-export function guardRetry(situation: Situation, trigger: Trigger): Outcome | undefined {
-  return firstOutcome(RETRY_GUARDS, trigger, situation, undefined);
+export function guardRetry(input: DecisionInput, trigger: Trigger): Outcome | undefined {
+  return firstOutcome(RETRY_GUARDS, trigger, input, undefined);
 }
 
 /** Returns why a rollback must not happen, if there is a reason. */
-export function guardRollback(situation: Situation, rollback: PlannedRollback): Outcome | undefined {
-  return firstOutcome(ROLLBACK_GUARDS, rollback.plan.trigger, situation, rollback);
+export function guardRollback(input: DecisionInput, rollback: PlannedRollback): Outcome | undefined {
+  return firstOutcome(ROLLBACK_GUARDS, rollback.plan.trigger, input, rollback);
 }
 
 function firstOutcome<Subject>(
   guards: readonly Guard<Subject>[],
   trigger: Trigger,
-  situation: Situation,
+  input: DecisionInput,
   subject: Subject,
 ): Outcome | undefined {
   for (const { when, always, applies, reason } of guards) {
-    if (!when.includes(trigger) || (situation.policy.strictMana && !always)) continue;
-    const found = applies(situation, subject);
+    if (!when.includes(trigger) || (input.policy.strictMana && !always)) continue;
+    const found = applies(input, subject);
     if (!found) continue;
     return {
-      reason: typeof reason === 'string' ? reason : reason(situation, subject),
+      reason: typeof reason === 'string' ? reason : reason(input, subject),
       detail: found === true ? undefined : found,
     };
   }
@@ -153,22 +153,22 @@ function firstOutcome<Subject>(
 }
 
 /** Returns the version of a deployment that began after this one and replaces it. */
-export function newerDeployment({ history, recovery, report, now }: Situation): string | undefined {
-  return history.announced.find(
+export function newerDeployment({ history, recovery, report, now }: DecisionInput): string | undefined {
+  return history.deployments.find(
     ({ recoveryId, version, began, succeeded }) =>
       recoveryId !== recovery.id && (version !== report.version || succeeded) && isAfter(began, recovery.began, now),
   )?.version;
 }
 
 /** Returns whether another recovery is rolling the service back. One effect runs at a time. */
-export function isBlocked({ history: { rollingBack }, recovery, now, policy }: Situation): boolean {
+export function isBlocked({ history: { rollingBack }, recovery, now, policy }: DecisionInput): boolean {
   return (
     !policy.strictMana && rollingBack !== undefined && rollingBack.recoveryId !== recovery.id && now < rollingBack.until
   );
 }
 
 /** Returns whether the last rollback restored the running version. Also reads the Deployment's annotation, which survives the loss of the store. */
-export function isRestoredVersion({ history }: Situation, { workload, plan }: PlannedRollback): boolean {
+export function isRestoredVersion({ history }: DecisionInput, { workload, plan }: PlannedRollback): boolean {
   const { lastRollback, settledAt } = history;
   const annotation = lastRecoveryOf(workload);
   return (

@@ -86,8 +86,8 @@ export interface Recovery {
   auditedAttempt?: number;
   /** The first event of this deployment. */
   began: Position;
-  /** The latest facts, newest first, and the first answer to each. */
-  facts: readonly { readonly fact: string; readonly at: number; readonly answer: Answer }[];
+  /** The latest events, newest first, and the first answer to each. */
+  seenEvents: readonly { readonly eventKey: string; readonly at: number; readonly answer: Answer }[];
   decision?: { readonly action: Action; readonly reason: Reason; readonly message: string } | undefined;
   /** `ServiceHistory.resets` at the last failure. */
   resets: number;

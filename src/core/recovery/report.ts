@@ -94,8 +94,8 @@ export function reportOf(event: DeploymentEvent, origin: Origin, { now, runId, a
   };
 }
 
-/** Returns a key that is equal for two reports of a run if they state the same fact. */
-export function factOf({ deploymentId, version, status, failureType, attempt }: Report): string {
+/** Returns a key that is equal for two reports of a run if one repeats the other. */
+export function eventKeyOf({ deploymentId, version, status, failureType, attempt }: Report): string {
   return [deploymentId, version, status, failureType, attempt].join('\n');
 }
 

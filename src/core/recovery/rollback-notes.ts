@@ -1,7 +1,7 @@
 import { findCause } from '../health/index.ts';
 import { ObjectIndex } from '../object/object-index.ts';
 import { MANAGED_BY_LABEL } from '../release/names.ts';
-import type { Situation } from './evidence.ts';
+import type { DecisionInput } from './evidence.ts';
 import { imageManagers } from './owner.ts';
 import type { RollbackPlan } from './recovery.ts';
 import { isKnownBad } from './service-history.ts';
@@ -13,7 +13,7 @@ const MAX_PATHS = 5;
 
 /** Returns what people should know about a rollback. Call it before the patch, which deletes the pods that show the cause. */
 export function rollbackNotes(
-  { history, policy, now }: Situation,
+  { history, policy, now }: DecisionInput,
   plan: RollbackPlan,
   workload: Workload,
 ): readonly string[] {

@@ -12,7 +12,7 @@ export interface Position {
 }
 
 /** A deployment that was reported as started or as successful. */
-interface Announcement {
+interface ReportedDeployment {
   readonly recoveryId: string;
   readonly version: string;
   readonly began: Position;
@@ -22,7 +22,7 @@ interface Announcement {
 /** What convoy remembers about a service. Lists are newest first and bounded. */
 export interface ServiceHistory {
   arrivals: number;
-  announced: readonly Announcement[];
+  deployments: readonly ReportedDeployment[];
   /** Versions that convoy saw healthy. */
   verified: readonly { readonly version: string; readonly image: string; readonly container: string }[];
   /** Versions that were reported as failed and haven't succeeded since. */
@@ -35,7 +35,7 @@ export interface ServiceHistory {
   /** When a new version last succeeded, or an operator reset the service. A version that was restored earlier may be rolled back again. */
   settledAt: number;
   /** The run that was rolled back. It isn't retried until another version is reported. */
-  heldRun?: { readonly recoveryId: string; readonly version: string } | undefined;
+  rolledBackRun?: { readonly recoveryId: string; readonly version: string } | undefined;
   /** Why an operator has stopped automatic recovery. */
   hold?: string | undefined;
   /** The recovery of the latest failure. */
@@ -56,7 +56,7 @@ const MAX_ENTRIES = 10;
 export function emptyHistory(): ServiceHistory {
   return {
     arrivals: 0,
-    announced: [],
+    deployments: [],
     verified: [],
     failed: [],
     knownBad: [],
@@ -84,14 +84,14 @@ export function isAfter(one: Position, other: Position, now: number): boolean {
   return one.arrival > other.arrival;
 }
 
-export function announce(history: ServiceHistory, announcement: Announcement): void {
-  const others = history.announced.filter(({ recoveryId }) => recoveryId !== announcement.recoveryId);
-  history.announced = [announcement, ...others].slice(0, MAX_ENTRIES);
+export function recordDeployment(history: ServiceHistory, deployment: ReportedDeployment): void {
+  const others = history.deployments.filter(({ recoveryId }) => recoveryId !== deployment.recoveryId);
+  history.deployments = [deployment, ...others].slice(0, MAX_ENTRIES);
 }
 
 /** Forgets a deployment that ended before it changed anything, so that it supersedes no other. */
 export function forgetStart(history: ServiceHistory, id: string): void {
-  history.announced = history.announced.filter(({ recoveryId, succeeded }) => recoveryId !== id || succeeded);
+  history.deployments = history.deployments.filter(({ recoveryId, succeeded }) => recoveryId !== id || succeeded);
 }
 
 export function isKnownBad(history: ServiceHistory, version: string, now: number): boolean {
@@ -131,14 +131,14 @@ export function administer(history: ServiceHistory, request: AdminAction, record
       break;
     case 'release':
       history.hold = undefined;
-      history.heldRun = undefined;
+      history.rolledBackRun = undefined;
       break;
     case 'reset':
-      history.announced = [];
+      history.deployments = [];
       history.failed = [];
       history.knownBad = [];
       history.lastRollback = undefined;
-      history.heldRun = undefined;
+      history.rolledBackRun = undefined;
       history.settledAt = now;
       history.resets += 1;
       break;
@@ -157,8 +157,8 @@ export function summarizeService(
   lastSuccessful: string | undefined,
   now: number,
 ): ServiceSummary {
-  const { hold, heldRun, lastRollback } = history;
-  const holdReason = hold ?? (heldRun && `only the run of ${heldRun.version}, which was rolled back`);
+  const { hold, rolledBackRun, lastRollback } = history;
+  const holdReason = hold ?? (rolledBackRun && `only the run of ${rolledBackRun.version}, which was rolled back`);
   return {
     namespace: service.namespace,
     app_name: service.name,

@@ -2,7 +2,7 @@ import { asString, fieldAt } from '../object/fields.ts';
 import { effectiveTag, fullRepository, isTag, parseImage } from '../object/image-reference.ts';
 import type { KubernetesObject } from '../object/kubernetes-object.ts';
 import { readMetadata } from '../object/metadata.ts';
-import type { Situation } from './evidence.ts';
+import type { DecisionInput } from './evidence.ts';
 import { type Policy, TRUST_LEVELS, type Trust } from './policy.ts';
 import type { Report } from './report.ts';
 import { isKnownBad } from './service-history.ts';
@@ -20,8 +20,8 @@ interface Candidate extends Target {
 }
 
 /** Returns the first usable of: the last success, verified versions, older ReplicaSets. */
-export function previousVersion(situation: Situation, workload?: Workload): Target | undefined {
-  const { report, history, policy, now } = situation;
+export function previousVersion(input: DecisionInput, workload?: Workload): Target | undefined {
+  const { report, history, policy, now } = input;
   const isBad = (version: string): boolean =>
     version === report.version ||
     (!policy.strictMana && (history.failed.includes(version) || isKnownBad(history, version, now)));
@@ -30,12 +30,12 @@ export function previousVersion(situation: Situation, workload?: Workload): Targ
     !isBad(version) &&
     // A pipeline that only sets the image leaves the version label behind, so the image is checked too.
     (image === undefined ? isTag(tagOf(version, policy)) : !isBad(versionOf(image, policy)));
-  for (const candidate of candidates(situation, workload)) if (isUsable(candidate)) return candidate;
+  for (const candidate of candidates(input, workload)) if (isUsable(candidate)) return candidate;
   return undefined;
 }
 
 function* candidates(
-  { lastSuccessful, history, policy, report }: Situation,
+  { lastSuccessful, history, policy, report }: DecisionInput,
   workload?: Workload,
 ): Generator<Candidate> {
   const container = workload?.container;

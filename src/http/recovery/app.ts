@@ -5,10 +5,10 @@ import { field } from '../../core/object/fields.ts';
 import { SECOND } from '../../core/object/time-units.ts';
 import type { Logger } from '../../ports/logger.ts';
 import { StoreError } from '../../ports/recovery-store.ts';
-import { Admission, isWebhook } from './admission.ts';
 import { READ_TIMEOUT } from './body.ts';
 import { InFlightLimit } from './limits.ts';
 import type { Listener, RecoveryApiOptions } from './options.ts';
+import { isWebhook, RequestFilter } from './request-filter.ts';
 import { compileValidator, ValidationError } from './validation.ts';
 
 declare module 'fastify' {
@@ -43,15 +43,15 @@ function newFastify() {
 /** Returns a server without routes that authenticates, limits and validates requests. */
 export function newApp(context: RouteContext, listener: Listener): App {
   const app = newFastify();
-  const admission = new Admission(context, listener);
+  const filter = new RequestFilter(context, listener);
   app.decorateRequest('caller').decorateRequest('rawBody');
-  // Admission reads the body: after it has checked a token, but before it can check a signature.
+  // RequestFilter reads the body: after it has checked a token, but before it can check a signature.
   app.removeAllContentTypeParsers();
   app.addContentTypeParser('*', (_request, _body, done) => done(null));
   app.addHook('preValidation', async (request) => {
     if (request.is404) throw new RequestError('endpoint_not_found');
     context.draining.throwIfAborted();
-    await admission.admit(request);
+    await filter.admit(request);
   });
   app.setValidatorCompiler(compileValidator);
   // Response schemas only document; a mismatch must not fail a request that has taken effect.

@@ -1,7 +1,7 @@
 import { getCACertificates } from 'node:tls';
 import { type Dispatcher, EnvHttpProxyAgent, request } from 'undici';
 import { plainLine } from '../../../core/errors/index.ts';
-import { asMap, asString, type JsonMap } from '../../../core/object/fields.ts';
+import { asString, type JsonMap, parseJsonMap } from '../../../core/object/fields.ts';
 import type { SecretText } from '../../../core/object/secret-text.ts';
 
 /** A page of 100 jobs with their steps is the largest response. */
@@ -79,16 +79,8 @@ async function readResponse(response: Dispatcher.ResponseData, token: SecretText
     chunks.push(chunk);
   }
   const { statusCode: status, headers } = response;
-  const body = parseObject(Buffer.concat(chunks).toString());
+  const body = parseJsonMap(Buffer.concat(chunks).toString());
   const redacted = asString(body['message']).replaceAll(token.reveal(), String(token));
   const message = plainLine(redacted.slice(0, MAX_MESSAGE_LENGTH));
   return { status, headers, body, detail: message === '' ? `HTTP ${status}` : `HTTP ${status}: ${message}` };
-}
-
-function parseObject(text: string): JsonMap {
-  try {
-    return asMap(JSON.parse(text));
-  } catch {
-    return {};
-  }
 }

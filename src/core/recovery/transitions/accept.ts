@@ -3,8 +3,8 @@ import { isWithin } from '../../object/time-units.ts';
 import { isStale } from '../decide.ts';
 import { messageOf, type Reason } from '../reasons.ts';
 import { isRollingBack } from '../recovery.ts';
-import { EVENT_STATUSES, factOf, runIdOf } from '../report.ts';
-import { announce, isAfter, type Position } from '../service-history.ts';
+import { EVENT_STATUSES, eventKeyOf, runIdOf } from '../report.ts';
+import { isAfter, type Position, recordDeployment } from '../service-history.ts';
 import { acceptFailure, ignoreFailure } from './failure.ts';
 import { auditRerun } from './retry.ts';
 import { recordSuccess } from './success.ts';
@@ -13,15 +13,15 @@ import type { Transition } from './transition.ts';
 /** Characters of merged metadata; beyond them only the newest event's is kept. */
 const MAX_METADATA = 32 * 1024;
 
-/** Returns whether the report repeats a fact that was seen a moment ago or is still being acted on. */
+/** Returns whether the report repeats an event that was seen a moment ago or is still being acted on. */
 export function isDuplicate({ report, recovery, policy, now }: Transition): boolean {
-  const fact = factOf(report);
-  const seen = recovery.facts.find((one) => one.fact === fact);
+  const eventKey = eventKeyOf(report);
+  const seen = recovery.seenEvents.find((one) => one.eventKey === eventKey);
   if (seen === undefined || policy.eventIdentity === 'every') return false;
   const isOpen =
     report.status === 'failed' &&
     recovery.phase.name !== 'Done' &&
-    [recovery.report, recovery.queued].some((one) => one && factOf(one) === fact);
+    [recovery.report, recovery.queued].some((one) => one && eventKeyOf(one) === eventKey);
   return isOpen || isWithin(policy.duplicateWindow, seen.at, now);
 }
 
@@ -69,7 +69,7 @@ function isOutOfOrder({ report, recovery, history, now }: Transition, position: 
   if (report.attempt < recovery.attempt) return true;
   const isStart = report.status === 'in_progress' || report.status === 'pending';
   if (isStart && report.sentAt !== undefined && report.sentAt < (recovery.report.sentAt ?? 0)) return true;
-  return history.announced.some(({ began, succeeded }) => {
+  return history.deployments.some(({ began, succeeded }) => {
     // The success of an older, overlapping run says nothing about a newer run's failure.
     if (report.status === 'failed' && isAfter(recovery.began, began, now)) return false;
     return succeeded !== undefined && isAfter(succeeded, position, now);
@@ -92,8 +92,8 @@ function track(t: Transition, position: Position, metadata: JsonMap): void {
   const merged = { ...t.metadata, ...metadata };
   const kept = JSON.stringify(merged).length > MAX_METADATA ? metadata : merged;
   t.metadata = runIdOf(kept) === report.runId ? kept : { ...kept, workflow_run_id: report.runId };
-  if (history.heldRun !== undefined && history.heldRun.version !== report.version) {
-    history.heldRun = undefined;
+  if (history.rolledBackRun !== undefined && history.rolledBackRun.version !== report.version) {
+    history.rolledBackRun = undefined;
     t.audit('hold_released');
   }
 }
@@ -127,7 +127,7 @@ function acceptStart(t: Transition): void {
   }
   const status = report.status === 'pending' ? 'pending' : 'in_progress';
   if (status === 'in_progress')
-    announce(history, { recoveryId: recovery.id, version: report.version, began: recovery.began });
+    recordDeployment(history, { recoveryId: recovery.id, version: report.version, began: recovery.began });
   t.save(status);
   const isRetry = recovery.phase.name === 'RetryIssued' || recovery.phase.name === 'RetryWaiting';
   if (isRollingBack(recovery.phase) || (isBusy(t) && report.attempt <= previous.attempt)) return;

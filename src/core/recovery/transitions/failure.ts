@@ -36,10 +36,10 @@ export function acceptFailure(t: Transition): void {
   if (isRollingBack(recovery.phase)) {
     recovery.queued = report;
     auditBlocked(t);
-    if (report.deploymentId !== recovery.report.deploymentId) t.stage('failed');
+    if (report.deploymentId !== recovery.report.deploymentId) t.saveWithoutAudit('failed');
     return;
   }
-  t.stage(t.deployment?.status === 'rolled_back' ? 'rolled_back' : 'failed');
+  t.saveWithoutAudit(t.deployment?.status === 'rolled_back' ? 'rolled_back' : 'failed');
   // The replica that accepts the event decides it. The timer fires only if that takes too long.
   t.enter({ name: 'Deciding' }, t.policy.decisionDeadline);
   applyDecision(t, {});

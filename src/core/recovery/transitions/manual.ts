@@ -3,7 +3,7 @@ import type { WorkloadRead } from '../evidence.ts';
 import { guardRetry, isBlocked } from '../guards.ts';
 import { messageOf, type Outcome } from '../reasons.ts';
 import { isRollingBack } from '../recovery.ts';
-import { announce } from '../service-history.ts';
+import { recordDeployment } from '../service-history.ts';
 import type { ManualRollback } from '../wire.ts';
 import { scheduleRetry } from './failure.ts';
 import { beginRollback } from './rollback.ts';
@@ -20,7 +20,7 @@ export function requestRollback(t: Transition, request: ManualRollback, live: Wo
     return decision;
   }
   // Pending retries must not deploy over what a person has chosen.
-  announce(t.history, { recoveryId, version: decision.plan.to.version, began });
+  recordDeployment(t.history, { recoveryId, version: decision.plan.to.version, began });
   beginRollback(t, decision);
   return undefined;
 }

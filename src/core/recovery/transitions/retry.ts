@@ -17,7 +17,7 @@ const MAX_RUN_AGE = 30 * DAY;
 const MAX_RERUNS = 50;
 
 /** Checks a retry that is due. Returns whether it may go on; if not, it is stopped or postponed. */
-export function mayRetry(t: Transition, phase: Waiting): boolean {
+export function confirmRetry(t: Transition, phase: Waiting): boolean {
   const refusal = guardRetry(t, phase.isManual ? 'manual' : 'automatic');
   if (refusal !== undefined) t.stop(refusal);
   else if (isBlocked(t)) t.enter(phase, t.policy.rolloutPollInterval);
@@ -27,7 +27,7 @@ export function mayRetry(t: Transition, phase: Waiting): boolean {
 
 /** Applies what the CI system says about the run. Returns the phase that records the intent if a re-run is to be requested now. */
 export function applyRun(t: Transition, phase: Waiting, run: RunRead): Bound | undefined {
-  if (!mayRetry(t, phase)) return undefined;
+  if (!confirmRetry(t, phase)) return undefined;
   const { workflows } = t.report.origin;
   if (run.kind === 'rateLimited' || run.kind === 'noAnswer') {
     waitForCi(t, phase, run);

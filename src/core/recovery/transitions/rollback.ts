@@ -56,7 +56,7 @@ function reasonOf({ trigger }: RollbackPlan): Reason {
 }
 
 /** Returns whether the patch is to be sent. If it was applied before a crash, or a guard stops it, the recovery moves on. */
-export function mayPatch(t: Transition, plan: RollbackPlan, workload: Workload): boolean {
+export function confirmPatch(t: Transition, plan: RollbackPlan, workload: Workload): boolean {
   const image = imageOf(workload.deployment, plan.container);
   const isSameObject = workload.metadata.uid === plan.uid;
   if (isSameObject && (lastRecoveryOf(workload)['id'] === plan.id || image === plan.to.image)) {
@@ -159,7 +159,7 @@ function completeRollback(t: Transition, plan: RollbackPlan): void {
   markVerified(history, { ...to, container });
   if (from.version !== to.version) {
     condemn(t, from.version);
-    history.heldRun = { recoveryId: recovery.id, version: from.version };
+    history.rolledBackRun = { recoveryId: recovery.id, version: from.version };
     t.audit('hold_set');
   }
   t.save('rolled_back');

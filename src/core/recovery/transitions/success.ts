@@ -3,7 +3,7 @@ import { addCheck, type HealthCheck } from '../health.ts';
 import { messageOf, type Outcome, REASONS } from '../reasons.ts';
 import type { PhaseOf } from '../recovery.ts';
 import { pollRollout, rolloutLimit } from '../rollout.ts';
-import { announce, clearFailures, markVerified, type Position } from '../service-history.ts';
+import { clearFailures, markVerified, type Position, recordDeployment } from '../service-history.ts';
 import type { Container, Workload } from '../workload.ts';
 import { condemn } from './rollback.ts';
 import type { Transition } from './transition.ts';
@@ -16,7 +16,7 @@ export function recordSuccess(t: Transition, position: Position): void {
   const { version } = t.report;
   t.lastSuccessful = version;
   clearFailures(history, version);
-  announce(history, { recoveryId: recovery.id, version, began: recovery.began, succeeded: position });
+  recordDeployment(history, { recoveryId: recovery.id, version, began: recovery.began, succeeded: position });
   if (history.lastRollback?.to !== version) history.settledAt = t.now;
   recovery.queued = undefined;
   recovery.watch = undefined;

@@ -3,11 +3,11 @@ import type { JsonMap } from '../../object/fields.ts';
 import { SECOND } from '../../object/time-units.ts';
 import { type AuditAction, type AuditDetails, auditRecord } from '../audit.ts';
 import type { Circuit } from '../circuit.ts';
-import type { Situation } from '../evidence.ts';
+import type { DecisionInput } from '../evidence.ts';
 import type { Policy } from '../policy.ts';
 import { messageOf, type Outcome, REASONS } from '../reasons.ts';
 import type { Phase, Recovery } from '../recovery.ts';
-import { FAILURE_CLASSES, factOf, type Report } from '../report.ts';
+import { eventKeyOf, FAILURE_CLASSES, type Report } from '../report.ts';
 import { forgetStart, type Position, type ServiceHistory } from '../service-history.ts';
 import type { ActionTaken, Answer, AuditRecord, DeploymentState, DeploymentStatus, ServiceRef } from '../wire.ts';
 
@@ -35,10 +35,10 @@ export interface Environment {
 /** The only failure types that MANA's reader accepts. */
 const MANA_FAILURE_TYPES = ['build_failure', 'test_failure', 'deployment_failure', 'health_check_failure', 'timeout'];
 const MAX_JITTER = 0.1;
-const MAX_FACTS = 32;
+const MAX_SEEN_EVENTS = 32;
 
 /** One change of a recovery, with its audit records and notifications. The controller commits all of it or nothing. */
-export class Transition implements Situation {
+export class Transition implements DecisionInput {
   readonly now: number;
   readonly policy: Policy;
   readonly hasCi: boolean;
@@ -79,7 +79,7 @@ export class Transition implements Situation {
       retryCount: 0,
       attempt: report.attempt,
       began: this.nextPosition(),
-      facts: [],
+      seenEvents: [],
       resets: this.history.resets,
       updatedAt: this.now,
     };
@@ -135,12 +135,12 @@ export class Transition implements Situation {
 
   /** Saves the deployment state and audits that. */
   save(status: DeploymentStatus): void {
-    this.stage(status);
+    this.saveWithoutAudit(status);
     this.audit('state_saved', { status });
   }
 
   /** Saves the deployment state without an audit record, until a decision saves it again. */
-  stage(status: DeploymentStatus): void {
+  saveWithoutAudit(status: DeploymentStatus): void {
     const { report, recovery } = this;
     recovery.updatedAt = this.now;
     this.deployment = {
@@ -178,7 +178,7 @@ export class Transition implements Situation {
     const taken = { ...decision, ...fields, recovery_id: recovery.id, final: action === 'skip' || action === 'alert' };
     this.decisions.push(taken);
     if (recovery.report === report) recovery.decision = decision;
-    if (answerTo(recovery, factOf(report))?.status === 'accepted') {
+    if (answerTo(recovery, eventKeyOf(report))?.status === 'accepted') {
       this.answer({ status: 'processed', deployment_id: report.deploymentId, action_taken: taken });
     }
     return taken;
@@ -186,9 +186,9 @@ export class Transition implements Situation {
 
   /** Remembers the answer to the report, for its sender and for duplicates. */
   answer(answer: Answer): void {
-    const fact = factOf(this.report);
-    const others = this.recovery.facts.filter((one) => one.fact !== fact);
-    this.recovery.facts = [{ fact, at: this.report.receivedAt, answer }, ...others].slice(0, MAX_FACTS);
+    const eventKey = eventKeyOf(this.report);
+    const others = this.recovery.seenEvents.filter((one) => one.eventKey !== eventKey);
+    this.recovery.seenEvents = [{ eventKey, at: this.report.receivedAt, answer }, ...others].slice(0, MAX_SEEN_EVENTS);
   }
 
   /** Ends the recovery with a skip or an alert. */
@@ -209,6 +209,6 @@ export class Transition implements Situation {
   }
 }
 
-export function answerTo(recovery: Recovery | undefined, fact: string): Answer | undefined {
-  return recovery?.facts.find((one) => one.fact === fact)?.answer;
+export function answerTo(recovery: Recovery | undefined, eventKey: string): Answer | undefined {
+  return recovery?.seenEvents.find((one) => one.eventKey === eventKey)?.answer;
 }

@@ -43,7 +43,7 @@ export function isWebhook(route: string | undefined): boolean {
 }
 
 /** Authenticates and limits the requests of one port. A sender is charged only for requests that are proven to be its own. */
-export class Admission {
+export class RequestFilter {
   readonly #options: RecoveryApiOptions;
   readonly #anonymous: Listener['anonymous'];
   readonly #authenticator: Authenticator;
