@@ -99,7 +99,7 @@ export function serviceControllers(context: ControllerContext, options: ServiceC
     clusters,
     sessions: new ReadSessions(clock, clusters, objects, enqueue),
     profiles: new ProfileWriter({ home: clusters.home, schemas, sha256 }),
-    verifier: new ServiceVerifier({ clock, clusters, rules, tenantRules, sha256, downgradeAfter }),
+    verifier: new ServiceVerifier({ clock, clusters, systemNamespace, rules, tenantRules, sha256, downgradeAfter }),
     events: options.events,
     resync,
   };

@@ -76,7 +76,7 @@ export async function inspectServiceSet(object: KubernetesObject, options: Inspe
     const profiles = new ProfileWriter({ home: clusters.home, schemas: new ServedSchemas(clock), sha256 });
     const profile = await profiles.plan(serviceSet, regional, reads, signal);
     const rules = new RuleMaps(ruleMaps, systemNamespace, parseYaml);
-    const verifier = new ServiceVerifier({ clock, clusters, rules, sha256, downgradeAfter: 0 });
+    const verifier = new ServiceVerifier({ clock, clusters, systemNamespace, rules, sha256, downgradeAfter: 0 });
     const round = { object, serviceSet, profile, regional, session, log: NO_LOG };
     const decision = await verifier.decide(round, signal);
     const findings = {

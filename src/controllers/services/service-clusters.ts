@@ -94,7 +94,7 @@ export class ServiceClusters {
     { subscriber, reads }: ReadSession,
     signal: AbortSignal,
   ): Promise<ConnectedCluster> {
-    if (spec.provider.selfManagement || spec.cluster === '') {
+    if (targetsManagementCluster(spec)) {
       const { shared } = await this.#clusters.connect(subscriber, { namespace }, signal);
       return { shared, access: this.home };
     }
@@ -127,6 +127,11 @@ export class ServiceClusters {
 /** Returns the management cluster with the operator's own rights. */
 export function homeAccess(home: Cluster): ClusterAccess {
   return { key: 'home', home: true, reader: home, cluster: home, actsAs: '' };
+}
+
+/** Reports whether the services of a ServiceSet are verified on the management cluster. */
+export function targetsManagementCluster({ provider, cluster }: ServiceSet['spec']): boolean {
+  return provider.selfManagement || cluster === '';
 }
 
 /** The Secret itself, and not a key of it. */

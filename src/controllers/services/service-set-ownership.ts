@@ -1,7 +1,7 @@
 import { asMap, asString, field } from '../../core/object/fields.ts';
 import type { KubernetesObject } from '../../core/object/kubernetes-object.ts';
 import { type ServiceSet, selectsServiceSet } from '../../core/services/index.ts';
-import { REGION } from './service-clusters.ts';
+import { REGION, targetsManagementCluster } from './service-clusters.ts';
 
 /** The Deployment that a StateManagementProvider names as its adapter. */
 export interface AdapterName {
@@ -41,4 +41,17 @@ export function selfManagementProblem(
 ): string | undefined {
   if (!spec.provider.selfManagement || [undefined, metadata.namespace].includes(systemNamespace)) return undefined;
   return `only ServiceSets of the namespace ${systemNamespace} may deploy to the management cluster`;
+}
+
+/**
+ * Returns why a ServiceSet may not be verified; undefined if it may. The operator reads the management cluster with its own rights, and a
+ * tenant's rule can quote any object that it is evaluated on.
+ * @param systemNamespace undefined: any namespace
+ */
+export function verificationProblem(
+  { metadata, spec }: ServiceSet,
+  systemNamespace: string | undefined,
+): string | undefined {
+  if (!targetsManagementCluster(spec) || [undefined, metadata.namespace].includes(systemNamespace)) return undefined;
+  return `only ServiceSets of the namespace ${systemNamespace} are verified on the management cluster`;
 }

@@ -19,12 +19,15 @@ import { freshReads, type ObjectReads } from './object-reads.ts';
 import type { EnsuredProfile } from './profile-writer.ts';
 import type { RuleMaps, ServiceRules } from './rule-maps.ts';
 import type { ReadSession, ServiceClusters } from './service-clusters.ts';
+import { verificationProblem } from './service-set-ownership.ts';
 import { readCharts, readSummary } from './sveltos-reads.ts';
 import type { TenantRules } from './tenant-rules.ts';
 
 export interface ServiceVerifierOptions {
   readonly clock: Clock;
   readonly clusters: ServiceClusters;
+  /** The only namespace whose ServiceSets are verified on the management cluster. Undefined: any. */
+  readonly systemNamespace: string | undefined;
   readonly rules: RuleMaps;
   /** Default: all rules are evaluated in this process. */
   readonly tenantRules?: TenantRules | undefined;
@@ -109,13 +112,15 @@ export class ServiceVerifier {
     { byKind }: ServiceRules,
     signal: AbortSignal,
   ): Promise<ReadChild> {
-    const { clock, clusters } = this.#options;
+    const { clock, clusters, systemNamespace } = this.#options;
     const nothing: ReadChild = async () => () => ({ kinds: [], errors: [] });
     if (byKind.length === 0 || profile.profile === undefined) return nothing;
     const unreadable = (error: unknown): ReadChild => {
       const errors: ChildObjects['errors'] = [{ text: asError(error).message }];
       return async () => () => ({ kinds: [], errors });
     };
+    const refusal = verificationProblem(serviceSet, systemNamespace);
+    if (refusal !== undefined) return unreadable(new Error(refusal));
     try {
       const child = await withTimeout(clock, READ_TIMEOUT, signal, (limited) =>
         clusters.child(serviceSet, regional, session, limited),
