@@ -14,6 +14,7 @@ import {
   type ServiceSet,
   withSources,
 } from '../../core/services/index.ts';
+import { MANAGED_LABEL } from '../../core/services/profile.ts';
 import type { ResourceType } from '../../ports/cluster.ts';
 import { ApiError } from '../../ports/errors.ts';
 import { OwnWrites } from '../../runtime/own-writes.ts';
@@ -112,7 +113,9 @@ export class ProfileWriter {
     const profile = await freshReads(signal).get(regional, profileKind, namespace, name);
     const type = await regional.reader.discovery.kind(SVELTOS_GROUP, kind);
     if (profile === undefined || type === undefined) return false;
-    const { uid, deletionTimestamp } = readMetadata(profile);
+    const { uid, deletionTimestamp, labels } = readMetadata(profile);
+    // Somebody else's Profile of the same name. Regional Profiles have no owner, so the label decides.
+    if (labels[MANAGED_LABEL] !== 'true') return false;
     if (deletionTimestamp !== '') return true;
     try {
       await regional.reader.delete({ type, namespace, name }, { uid, signal });

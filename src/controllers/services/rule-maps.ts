@@ -21,6 +21,8 @@ export interface ServiceRules extends LoadedRules {
 
 /** Selections that are kept. */
 const MAX_SELECTIONS = 10_000;
+/** Characters of a tenant's rules. They are parsed in this process, which a megabyte would block for a second. */
+const MAX_TENANT_TEXT = 64 * 1024;
 
 /** Health rules out of labelled ConfigMaps. Each ConfigMap is read once for each version of it. */
 export class RuleMaps {
@@ -75,9 +77,14 @@ export class RuleMaps {
 
   async #read(configMap: KubernetesObject, signal: AbortSignal): Promise<LoadedRules> {
     const isTenants = readMetadata(configMap).namespace !== this.#systemNamespace;
+    const parseYaml: ParseYaml = (text) => {
+      if (isTenants && text.length > MAX_TENANT_TEXT)
+        throw new Error('longer than 64 KiB; split it into several ConfigMaps');
+      return this.#parseYaml(text);
+    };
     return isTenants && this.#tenantRules !== undefined
-      ? this.#tenantRules.load(configMap, this.#parseYaml, signal)
-      : loadRules(configMap, this.#parseYaml);
+      ? this.#tenantRules.load(configMap, parseYaml, signal)
+      : loadRules(configMap, parseYaml);
   }
 }
 

@@ -42,7 +42,7 @@ export class ServiceClusters {
   readonly #clusters: ClusterCache;
   readonly #systemNamespace: string;
   /** Secrets with the kubeconfigs of child clusters, by the name of the subscriber. */
-  readonly #secrets = new Map<string, KubeconfigSecret>();
+  readonly #secrets = new Map<string, { readonly cluster: string; readonly secret: KubeconfigSecret }>();
 
   constructor(clusters: ClusterCache, home: Cluster, systemNamespace: string) {
     this.home = homeAccess(home);
@@ -98,11 +98,13 @@ export class ServiceClusters {
       const { shared } = await this.#clusters.connect(subscriber, { namespace }, signal);
       return { shared, access: this.home };
     }
-    const secret = this.#secrets.get(subscriber.name) ?? (await findSecret(namespace, spec.cluster, regional, reads));
+    const known = this.#secrets.get(subscriber.name);
+    const secret =
+      known?.cluster === spec.cluster ? known.secret : await findSecret(namespace, spec.cluster, regional, reads);
     const kubeConfig: KubeConfigRef = { ...secret, field: `the cluster ${namespace}/${spec.cluster}` };
     try {
       const connected = await this.#clusters.connect(subscriber, { namespace, kubeConfig, via: regional }, signal);
-      this.#secrets.set(subscriber.name, secret);
+      this.#secrets.set(subscriber.name, { cluster: spec.cluster, secret });
       return connected;
     } catch (error) {
       // Another Secret may have taken its place.

@@ -34,3 +34,30 @@ it.each([
   expect(world.events).toEqual([]);
   expect(world.metrics()).toEqual(['apps/web Deployed Unknown']);
 });
+
+it("the deletion of a ServiceSet leaves somebody else's Profile of the same name", async () => {
+  world = await deployedWorld(['web-1.0.0']);
+  world.put({ kind: 'Profile', metadata: { namespace: TEAM, name: 'foreign' }, spec: {} });
+  world.ask(['web-1.0.0'], 'foreign');
+  await world.pass(10_000);
+  world.sandbox.remove('ServiceSet', TEAM, 'foreign');
+  await world.until(() => world.sandbox.get('ServiceSet', TEAM, 'foreign') === undefined);
+  expect(world.sandbox.get('Profile', TEAM, 'foreign')).toBeDefined();
+});
+
+it('a ServiceSet that moves to another cluster is verified there', async () => {
+  world = await deployedWorld(['web-1.0.0']);
+  const edge = world.addCluster('edge', { apart: true });
+  world.edit('ServiceSet', TEAM, 'prod', ({ spec }) => ({ spec: { ...asMap(spec), cluster: 'edge' } }));
+  await world.pass(120_000);
+  world.afflict('web', 'image-pull', edge);
+  await world.pass(10_000);
+  expect(world.conditions('web').join()).toContain('1 Deployment unhealthy');
+});
+
+it("a tenant's long rules are refused before they are parsed", async () => {
+  world = await deployedWorld(['web-1.0.0']);
+  world.rules('long', '['.repeat(70_000), TEAM);
+  await world.pass(10_000);
+  expect(world.condition('ServiceSetHealthRules')).toContain('longer than 64 KiB');
+});

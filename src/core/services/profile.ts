@@ -9,7 +9,7 @@ import { type CredentialReferences, credentialReferences } from './profile-refer
 import { type BuiltService, buildService, serviceLists } from './profile-services.ts';
 import { type FindSource, getSource, isProblem, type Problem } from './sources.ts';
 
-const MANAGED_LABEL = 'k0rdent.mirantis.com/managed';
+export const MANAGED_LABEL = 'k0rdent.mirantis.com/managed';
 const PAUSED_SERVICE_SET = 'k0rdent.mirantis.com/service-set-paused';
 const PAUSED_PROFILE = 'profile.projectsveltos.io/paused';
 
