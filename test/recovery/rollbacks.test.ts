@@ -157,6 +157,24 @@ describe('the patch', () => {
   });
 });
 
+describe.each(['Patching', 'WaitingRollout', 'VerifyingHealth'])('in the phase %s', (phase) => {
+  it.each([
+    [1, 'rolled_back'],
+    [20, 'failed'],
+  ])('reads that are forbidden for %i min end as %s', async (minutes, status) => {
+    const world = await startAtV2();
+    world.cluster.fault = async () => {
+      const [recovery] = await world.engine.recoveries({ limit: 1 });
+      if (recovery?.phase === phase) throw new ApiError('RBAC: role not found', 403, 'Forbidden');
+    };
+    await world.fail('v2');
+    await world.pass(minutes * MINUTE, 10 * SECOND);
+    world.cluster.fault = () => {};
+    await world.pass(2 * MINUTE);
+    expect(await world.status('v2')).toBe(status);
+  });
+});
+
 describe('after the patch', () => {
   it('keeps the old pods that still serve, and says why the new ones failed', async () => {
     const world = await startWorld({ maxRetries: 0 });

@@ -14,7 +14,7 @@ import {
   leaveUnverified,
   unverified,
 } from '../../core/recovery/transitions/success.ts';
-import { isUnavailable } from '../../ports/errors.ts';
+import { ApiError, isUnavailable, STATUS_CODES } from '../../ports/errors.ts';
 import { StoreError, type TimerLease } from '../../ports/recovery-store.ts';
 import { asError } from '../../runtime/as-error.ts';
 import { checkOnce, isRunningHealthy } from './check-health.ts';
@@ -91,8 +91,11 @@ async function handleError(step: Step, thrown: unknown): Promise<void> {
   if (thrown instanceof StoreError || thrown instanceof PreemptedError) throw thrown;
   const { phase } = step.recovery;
   const { name: type, message } = asError(thrown);
+  // A starting API server answers 403 until it has loaded the RBAC rules. That must not end a rollback.
+  const isForbidden = thrown instanceof ApiError && thrown.code === STATUS_CODES.Forbidden;
   await step.commit((t) => {
-    if (isRollingBack(phase)) applyError(t, phase, { type, message, isTransient: isUnavailable(thrown) });
+    if (isRollingBack(phase))
+      applyError(t, phase, { type, message, isTransient: isUnavailable(thrown) || isForbidden });
     else if (phase.name !== 'VerifyingSuccess') t.stop({ reason: 'internal_error', detail: `${type}: ${message}` });
     else if (isUnavailable(thrown)) awaitVersion(t, phase, unverified(message));
     else leaveUnverified(t, unverified(message));

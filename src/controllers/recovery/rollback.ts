@@ -45,6 +45,11 @@ export async function patch(step: Step, phase: PhaseOf<'Patching'>): Promise<voi
       return await step.commit((t) => applyPatched(t, plan, workloadOf(patched)));
     } catch (error) {
       if (!(error instanceof ApiError)) throw error;
+      // The read was just allowed, so this 403 doesn't come from a starting API server.
+      if (error.code === STATUS_CODES.Forbidden)
+        return step.commit((t) =>
+          applyError(t, phase, { type: error.name, message: error.message, isTransient: false }),
+        );
       if (error.code === STATUS_CODES.Invalid) rejected = { body, error };
       else if (error.code !== STATUS_CODES.Conflict) throw error;
     }
