@@ -282,6 +282,19 @@ describe('whatever is the case', () => {
     );
   });
 
+  it('a service that leaves Deployed during a rollout is written once', () => {
+    const given = facts({
+      state: 'Deployed',
+      service: { namespace: 'shop', name: 'web', template: 'web-1', version: '1.0.0' },
+      prior: { state: 'Deployed', version: '1.0.0', lastDeployedHash: 'one' },
+      verdict: { unhealthy: [], unfinished: [POD], errors: [] },
+      evidence: { fingerprint: 'one', chartDropped: false, change: 'NotBegun', isAskedFor: true },
+    });
+    const { entry } = decideService(given);
+    expect(entry).toMatchObject({ state: 'Provisioning', conditions: [{ reason: 'PodUnhealthy' }] });
+    expect(decideService({ ...given, prior: entry }).entry).toEqual(entry);
+  });
+
   it('a hundred rounds in which nothing changes write nothing after the first', () => {
     fc.assert(
       fc.property(anything, (given) => {

@@ -108,13 +108,15 @@ export function decideService(facts: ServiceFacts): ServiceDecision {
   const stamped = isStamped(facts);
   // The old pods of a workload satisfy its rules while the new ones can't start: only a finished rollout makes a service Deployed.
   const isSettled = stamped && prior?.state === 'Deployed';
-  const unhealthy = isSettled ? verdict.unhealthy : [...verdict.unhealthy, ...verdict.unfinished];
-  const situation = situationOf(facts, stamped, unhealthy.length > 0);
+  const blocking = [...verdict.unhealthy, ...verdict.unfinished];
+  const situation = situationOf(facts, stamped, (isSettled ? verdict.unhealthy : blocking).length > 0);
   const row = TABLE.find(({ when }) => when(situation)) ?? OTHERWISE;
 
   const stamps = row.next === 'stamp' && facts.confirms === evidence.fingerprint;
   const awaitsConfirmation = row.next === 'stamp' && !stamps;
   const state = row.state === 'as reported' ? reported.state : awaitsConfirmation ? 'Provisioning' : row.state;
+  // A service that leaves Deployed reports unfinished rollouts at once, or the next round would write again.
+  const unhealthy = isSettled && state === 'Deployed' ? verdict.unhealthy : blocking;
   const conditions = prior?.type === type ? prior.conditions : [];
   const entry: StatusService = {
     type,
