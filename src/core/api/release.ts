@@ -102,19 +102,48 @@ const source = object(
           releaseName: optional(
             text('Value of `.Release.Name`. Defaults to the name of the Release.', { maxLength: 53 }),
           ),
-          values: optional(anyMap('Helm values. They override those of valuesFrom.')),
+          values: optional(anyMap('Helm values. They override those of valueFiles and valuesFrom.')),
+          valueFiles: optional(
+            list(
+              text('Path of a YAML file.', { maxLength: 1024, minLength: 1 }),
+              'Files with Helm values: `values-prod.yaml` or `../prod.yaml` relative to the chart, `/envs/prod.yaml` from the root of its Git repository, or `$values/prod.yaml` in valuesRepo. Later files override earlier ones.',
+              { maxItems: 32 },
+            ),
+          ),
+          valuesRepo: optional(object(git, 'A Git repository that holds the valueFiles that start with `$values/`.')),
+          ignoreMissingValueFiles: optional(boolean('Skips valueFiles that do not exist.')),
           valuesFrom: optional(
             list(
               object({
                 kind: enumOf(['ConfigMap', 'Secret'], 'Kind of the object that holds the values.'),
                 name: text('Name of the object, in the namespace of the Release.'),
                 key: text('Key that holds the values as YAML.', { default: 'values.yaml' }),
+                targetPath: optional(
+                  text(
+                    'Sets this one value to the text of the key, e.g. `auth.password` or `hosts[0].name`. A backslash escapes a dot.',
+                    { minLength: 1 },
+                  ),
+                ),
                 optional: boolean('Whether the values may be missing.', { default: false }),
               }),
-              'References to Helm values. Later entries override earlier ones.',
+              'References to Helm values. They override valueFiles, and later entries override earlier ones.',
               { maxItems: 32 },
             ),
           ),
+          dependencyRepos: optional(
+            list(
+              object({
+                url: text('URL of the repository, as in Chart.yaml.', { maxLength: 2048, minLength: 1 }),
+                secretRef: object(
+                  { name: text('A Secret in the namespace of the Release.') },
+                  'Credentials for the repository.',
+                ),
+              }),
+              'Credentials for the dependencies of a chart in Git. Public repositories need no entry.',
+              { maxItems: 16 },
+            ),
+          ),
+          skipCrds: optional(boolean('Leaves out the `crds/` directories of the chart and its subcharts.')),
         },
         'A Helm chart.',
       ),
@@ -146,6 +175,7 @@ const kustomize = object(
               name: optional(text('Name.')),
               namespace: optional(text('Namespace.')),
               labelSelector: optional(text('Label selector in kubectl syntax.', { maxLength: 1024 })),
+              annotationSelector: optional(text('Selector for annotations, in the same syntax.', { maxLength: 1024 })),
             }),
           ),
         }),
@@ -169,7 +199,7 @@ const kustomize = object(
     nameSuffix: optional(text('Suffix added to all object names.')),
     namespace: optional(text('Namespace set on all objects.', { maxLength: 63 })),
   },
-  'Overrides applied to a git or oci source with `kubectl kustomize`.',
+  'Overrides applied with `kubectl kustomize` to a git or oci source, or to the output of a chart.',
 );
 
 const drift = object(
@@ -211,6 +241,18 @@ const kubeConfigSecret = object({
 const specFields = {
   source,
   kustomize: optional(kustomize),
+  decryption: optional(
+    object(
+      {
+        provider: enumOf(['sops'], 'Tool that encrypted the files.', { default: 'sops' }),
+        secretRef: object(
+          { name: text('A Secret in the namespace of the Release.', { minLength: 1 }) },
+          'Secret with age identities, in keys that end in `.agekey`.',
+        ),
+      },
+      'Decrypts manifests, Kustomize inputs and Helm values. If unset, encrypted files are rejected.',
+    ),
+  ),
   target: optional(
     object(
       {
@@ -294,8 +336,12 @@ const specFields = {
 const spec = object(specFields, '', {
   rules: [
     {
-      rule: '!has(self.kustomize) || has(self.source.git) || has(self.source.oci)',
-      message: 'kustomize requires a git or oci source',
+      rule: '!has(self.kustomize) || has(self.source.git) || has(self.source.oci) || has(self.source.helm)',
+      message: 'kustomize requires a git, oci or helm source',
+    },
+    {
+      rule: '!has(self.kustomize) || !has(self.kustomize.path) || !has(self.source.helm)',
+      message: 'kustomize.path does not apply to a helm source; remove it',
     },
   ],
 });

@@ -60,7 +60,13 @@ const REFUSED: readonly [string, KubernetesObject, string, RegExp][] = [
     'kustomize with an inline source',
     release({ source: INLINE, kustomize: { namePrefix: 'a-' } }),
     'spec',
-    /kustomize requires a git or oci source/,
+    /kustomize requires a git, oci or helm source/,
+  ],
+  [
+    'kustomize.path with a chart',
+    release({ source: { helm: { chart: 'a', repo: { url: 'https://example.com' } } }, kustomize: { path: 'a' } }),
+    'spec',
+    /kustomize.path does not apply to a helm source/,
   ],
   [
     'a malformed commit SHA',
