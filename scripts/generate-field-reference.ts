@@ -1,6 +1,8 @@
 /** Writes the field tables in docs/spec from the schemas in src/core/api. A test fails if they differ. */
+
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { templateSpec } from '../src/core/api/fleet.ts';
 import { OWN_KINDS, type OwnKind } from '../src/core/api/index.ts';
 import { asList, asMap, isMap, type JsonMap } from '../src/core/object/fields.ts';
 
@@ -61,7 +63,8 @@ function* rows(schema: JsonMap, path: string): Generator<string> {
     const must = required.has(name) ? ', required' : '';
     const text = `${String(property['description'] ?? '')}${rulesOf(property)}`;
     yield `| \`${where}\` | ${typeOf(property)}${defaultOf(property)}${must} | ${text.replaceAll('|', '\\|').trim()} |`;
-    yield* rows(property, where);
+    // The fields of a template are in the table of Release.
+    if (property !== templateSpec.openApi) yield* rows(property, where);
   }
 }
 

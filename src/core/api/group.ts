@@ -10,3 +10,4 @@ export const RELEASES = { group: GROUP, version: VERSION, resource: 'releases' }
 export const INVENTORIES = { group: GROUP, version: VERSION, resource: 'releaseinventories' } as const;
 export const HEALTH_RULE_SETS = { group: GROUP, version: VERSION, resource: 'healthrulesets' } as const;
 export const GLOBAL_HEALTH_RULE_SETS = { group: GROUP, version: VERSION, resource: 'globalhealthrulesets' } as const;
+export const FLEETS = { group: GROUP, version: VERSION, resource: 'fleets' } as const;

@@ -1,5 +1,6 @@
 import type { JsonMap } from '../object/fields.ts';
-import { GLOBAL_HEALTH_RULE_SETS, GROUP, HEALTH_RULE_SETS, INVENTORIES, RELEASES, VERSION } from './group.ts';
+import { fleetSpec, fleetStatus } from './fleet.ts';
+import { FLEETS, GLOBAL_HEALTH_RULE_SETS, GROUP, HEALTH_RULE_SETS, INVENTORIES, RELEASES, VERSION } from './group.ts';
 import { ruleSetSpec, ruleSetStatus } from './health-rule-set.ts';
 import { releaseSpec, releaseStatus } from './release.ts';
 import { inventorySpec } from './release-inventory.ts';
@@ -138,6 +139,34 @@ export const OWN_KINDS: readonly OwnKind[] = [
     spec: ruleSetSpec,
     status: ruleSetStatus,
     columns: ruleSetColumns,
+  },
+  {
+    kind: 'Fleet',
+    plural: FLEETS.resource,
+    singular: 'fleet',
+    shortNames: ['flt'],
+    scope: 'Namespaced',
+    description: 'Generates a Release for each cluster, folder or list element, and updates them in waves.',
+    spec: fleetSpec,
+    status: fleetStatus,
+    // The name is a label value on its Releases.
+    nameLength: 63,
+    columns: [
+      {
+        name: 'Ready',
+        type: 'string',
+        jsonPath: condition('Ready', 'status'),
+        description: 'Whether every Release is up to date and healthy.',
+      },
+      { name: 'Releases', type: 'integer', jsonPath: '.status.total', description: 'Number of generated Releases.' },
+      {
+        name: 'Status',
+        type: 'string',
+        jsonPath: condition('Ready', 'message'),
+        description: 'Message of the Ready condition.',
+      },
+      AGE,
+    ],
   },
 ];
 

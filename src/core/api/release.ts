@@ -462,6 +462,8 @@ const status = object({
   lastSyncRequest: optional(text('Last handled value of the sync-requested annotation.')),
 });
 
+/** The fields that identify a commit of a Git repository. */
+export const gitRepository = { url: git.url, ref: git.ref, secretRef };
 export const releaseSpec = spec;
 export const releaseStatus = status;
 export type ReleaseSpec = Infer<typeof spec>;

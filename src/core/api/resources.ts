@@ -1,9 +1,11 @@
 import { asMap } from '../object/fields.ts';
 import type { KubernetesObject } from '../object/kubernetes-object.ts';
 import { type ResourceMetadata, readMetadata } from '../object/metadata.ts';
+import { type FleetSpec, type FleetStatus, fleetSpec, fleetStatus } from './fleet.ts';
 import { type Read, read } from './read.ts';
 import { type ReleaseSpec, type ReleaseStatus, releaseSpec, releaseStatus } from './release.ts';
 import { type InventorySpec, inventorySpec } from './release-inventory.ts';
+import { object as objectSchema } from './schema.ts';
 
 export interface Release {
   readonly metadata: ResourceMetadata;
@@ -31,3 +33,17 @@ export function readInventory(object: KubernetesObject): Read<ReleaseInventory> 
   const spec = read(inventorySpec, object['spec'], 'spec');
   return 'problem' in spec ? spec : { value: { metadata: readMetadata(object), spec: spec.value } };
 }
+
+export interface Fleet {
+  readonly metadata: ResourceMetadata;
+  readonly spec: FleetSpec;
+  readonly status: FleetStatus;
+}
+
+/** Parses a Fleet. Returns a problem if it doesn't match the schema. */
+export function readFleet(object: KubernetesObject): Read<Fleet> {
+  const parts = read(fleetParts, { spec: object['spec'], status: asMap(object['status']) });
+  return 'problem' in parts ? parts : { value: { metadata: readMetadata(object), ...parts.value } };
+}
+
+const fleetParts = objectSchema({ spec: fleetSpec, status: fleetStatus });
