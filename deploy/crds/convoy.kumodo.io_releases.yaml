@@ -937,10 +937,14 @@ spec:
                       format: int64
                       minimum: 0
                     skipHooks:
-                      description: The attempt retries a render that has succeeded, so it runs no hooks.
+                      description: >-
+                        The attempt retries a render that has succeeded or takes over unchanged objects, so it runs no
+                        hooks.
                       type: boolean
                     upgrade:
-                      description: The Release was installed before it lost its status, so install hooks do not run.
+                      description: >-
+                        The Release was installed by another tool or before it lost its status, so install hooks do not
+                        run.
                       type: boolean
                     rejected:
                       description: The server rejected an object, so remediation does not retry the attempt.

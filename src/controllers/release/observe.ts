@@ -131,7 +131,7 @@ async function planOfAttempt(context: ReconcileContext, deleting: boolean): Prom
   if (render === undefined) return undefined;
   context.plan = attemptPlan(render, {
     attempt: lastAttempted.attempt,
-    appliedBefore: isUpgrade(context.release.status, entriesOf(context.pages)),
+    appliedBefore: isUpgrade(context.release, entriesOf(context.pages)),
     rollback: !deleting && held !== undefined,
     skipHooks: !deleting && lastAttempted.skipHooks === true,
     rows: context.release.status.hooks,

@@ -373,8 +373,14 @@ const status = object({
       failures: optional(
         integer('Consecutive failed attempts of this render. Determines the back-off.', { minimum: 0 }),
       ),
-      skipHooks: optional(boolean('The attempt retries a render that has succeeded, so it runs no hooks.')),
-      upgrade: optional(boolean('The Release was installed before it lost its status, so install hooks do not run.')),
+      skipHooks: optional(
+        boolean(
+          'The attempt retries a render that has succeeded or takes over unchanged objects, so it runs no hooks.',
+        ),
+      ),
+      upgrade: optional(
+        boolean('The Release was installed by another tool or before it lost its status, so install hooks do not run.'),
+      ),
       rejected: optional(boolean('The server rejected an object, so remediation does not retry the attempt.')),
       endedAt: optional(time('Time at which the attempt ended. The back-off counts from here.')),
     }),

@@ -18,6 +18,7 @@ export const ARGO_SYNC_WAVE = 'argocd.argoproj.io/sync-wave';
 export const ARGO_HOOK = 'argocd.argoproj.io/hook';
 export const ARGO_HOOK_DELETE_POLICY = 'argocd.argoproj.io/hook-delete-policy';
 export const ARGO_SYNC_OPTIONS = 'argocd.argoproj.io/sync-options';
+export const FLUX_PRUNE = 'kustomize.toolkit.fluxcd.io/prune';
 export const HELM_HOOK = 'helm.sh/hook';
 export const HELM_HOOK_WEIGHT = 'helm.sh/hook-weight';
 export const HELM_HOOK_DELETE_POLICY = 'helm.sh/hook-delete-policy';
@@ -40,6 +41,8 @@ export const SYNC_REQUESTED = `${PREFIX}sync-requested`;
 export const FETCH_REQUESTED = `${PREFIX}fetch-requested`;
 export const SKIP_HOOKS = `${PREFIX}skip-hooks`;
 export const ORPHAN = `${PREFIX}orphan`;
+/** Marks a Release whose objects another tool has installed. */
+export const TAKE_OVER = `${PREFIX}take-over`;
 
 // Annotations and type of the Secrets that store renders.
 export const RENDER_SECRET_TYPE = `${PREFIX}render`;

@@ -8,7 +8,7 @@ import type { HookPhase } from './hook-annotations.ts';
 import type { PlannedEntry } from './inventory/index.ts';
 import { runsToCompletion } from './jobs.ts';
 import { compareByKind, isPrerequisite, isProtected, precedesWorkloads } from './kind-order.ts';
-import { ARGO_SYNC_OPTIONS, HELM_RESOURCE_POLICY, HOOK_RUN, PRUNE } from './names.ts';
+import { ARGO_SYNC_OPTIONS, FLUX_PRUNE, HELM_RESOURCE_POLICY, HOOK_RUN, PRUNE } from './names.ts';
 import type { Render, RenderObject } from './render.ts';
 
 /** Objects that are applied together. */
@@ -130,6 +130,13 @@ export function keptFromPruning(
   if (annotations[PRUNE] === 'true') return undefined;
   if (asString(annotations[HELM_RESOURCE_POLICY]).trim().toLowerCase() === 'keep') {
     return `it has the annotation ${HELM_RESOURCE_POLICY}: keep`;
+  }
+  if (
+    [annotations, field(live['metadata'], 'labels')].some(
+      (map) => asString(field(map, FLUX_PRUNE)).toLowerCase() === 'disabled',
+    )
+  ) {
+    return `it has ${FLUX_PRUNE}: disabled`;
   }
   const keeping = deletion ? ['Delete=false', 'Delete=confirm'] : ['Prune=false', 'Prune=confirm'];
   const option = splitList(asString(annotations[ARGO_SYNC_OPTIONS])).find((one) => keeping.includes(one));

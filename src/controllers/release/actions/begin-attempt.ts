@@ -15,6 +15,7 @@ import { entriesOf } from '../../../core/release/inventory/index.ts';
 import { attemptPlan, renderOfRef } from '../observe.ts';
 import type { ReconcileContext } from '../reconcile-context.ts';
 import { AGAIN, type StepResult } from '../step-result.ts';
+import { checkTakeOver } from './check-take-over.ts';
 import { recordRemediationEvent } from './remediate.ts';
 import { stopHooks } from './stop-hooks.ts';
 
@@ -27,17 +28,17 @@ export async function beginAttempt(context: ReconcileContext, state: StateOf<'At
     // A render that failed to load has been dropped from the cache, so the next step renders the source again.
     return cache.stored?.some((one) => one.renderRef === renderRef) ? unservedKinds(context, revision) : AGAIN;
   }
-  const stopped = await stopHooks(context);
+  const stopped = (await checkTakeOver(context, render)) ?? (await stopHooks(context));
   if (stopped.kind !== 'again') return stopped;
   const { status, metadata } = release;
   const attempt = attemptNumber(status, renderRef);
   const rows = cause === 'Retry' ? hooksKeptForRetry(status.hooks ?? [], entriesOf(context.pages)) : [];
-  const upgrade = isUpgrade(status, entriesOf(context.pages));
+  const upgrade = isUpgrade(release, entriesOf(context.pages));
   const plan = attemptPlan(render, {
     attempt,
     appliedBefore: upgrade,
     rollback: holdFrom !== undefined,
-    skipHooks: skipsHooks(status, cause),
+    skipHooks: skipsHooks(release, cause),
     rows,
   });
   const hasHooks = plan.plan.hooks.preSync.length > 0;

@@ -130,7 +130,7 @@ async function requestOf(
   context: ReconcileContext,
   content: Exclude<SourceContent, { kind: 'objects' }>,
 ): Promise<RenderRequest> {
-  const { metadata, spec, status } = context.release;
+  const { metadata, spec } = context.release;
   switch (content.kind) {
     case 'texts':
       return { kind: 'texts', files: content.files };
@@ -151,7 +151,7 @@ async function requestOf(
         namespace: context.targetNamespace,
         values: content.values,
         secretValues: content.secretValues,
-        upgrade: isUpgrade(status, entriesOf(context.pages)),
+        upgrade: isUpgrade(context.release, entriesOf(context.pages)),
         ...(await capabilities(context)),
       };
   }

@@ -1,4 +1,4 @@
-import { asMap, asString, type JsonMap } from '../../object/fields.ts';
+import { asMap, asString, field, isMap, type JsonMap } from '../../object/fields.ts';
 import type { KubernetesObject } from '../../object/kubernetes-object.ts';
 import {
   containsPath,
@@ -7,6 +7,7 @@ import {
   type ManagerEntry,
   managedFieldsOf,
   partition,
+  partOf,
   union,
 } from '../managed-fields.ts';
 import { CONTROLLER_MANAGER } from '../names.ts';
@@ -20,6 +21,7 @@ const FORMER_MANAGERS = new Set([
   'before-first-apply',
   'helm',
   'argocd-controller',
+  'argocd-application-controller',
   ...FLUX_MANAGERS,
 ]);
 
@@ -41,6 +43,34 @@ export function takeoverPatch(live: KubernetesObject, fields: readonly ForeignFi
 /** Reports whether convoy owns a field, or will own it once it has adopted the object. */
 export function ownsAfterAdoption(live: KubernetesObject, path: readonly string[]): boolean {
   return managedFieldsOf(live).some((entry) => (entry.ours || isFormer(entry)) && containsPath(entry.fields, path));
+}
+
+/** Returns the result of a dry-run apply without the fields that only former managers own, which adoption removes. */
+export function withoutFormerFields(applied: KubernetesObject): KubernetesObject {
+  const managed = managedFieldsOf(applied);
+  const fieldsOf = (former: boolean) =>
+    union(managed.filter((entry) => isFormer(entry) === former).map(({ fields }) => fields));
+  return asMap(withoutFields(applied, fieldsOf(true), fieldsOf(false)));
+}
+
+function withoutFields(value: unknown, removed: FieldTree, kept: FieldTree): unknown {
+  const rest = (part: unknown, element: string | undefined): readonly unknown[] => {
+    if (element === undefined || !Object.hasOwn(removed, element)) return [part];
+    const below = field(kept, element);
+    return isMap(below) ? [withoutFields(part, asMap(removed[element]), below)] : [];
+  };
+  if (Array.isArray(value)) {
+    const elements = new Map(
+      Object.keys(removed)
+        .filter((one) => one !== '.')
+        .map((one) => [partOf(value, one), one]),
+    );
+    return value.flatMap((item) => rest(item, elements.get(item)));
+  }
+  if (!isMap(value)) return value;
+  return Object.fromEntries(
+    Object.entries(value).flatMap(([name, part]) => rest(part, `f:${name}`).map((left) => [name, left])),
+  );
 }
 
 function transferPatch(

@@ -5,6 +5,7 @@ import { currentReport, failed, lastAttemptReport, progressing, type Report } fr
 import { type HookRow, hookTitle, rowOf } from './hook-progress.ts';
 import { withoutAction } from './remediation-state.ts';
 import type { AttemptCause, Failure, Phase, Remediation } from './state.ts';
+import { takeOverMode } from './take-over.ts';
 
 /** Status fields that the release controller owns, except for conditions. */
 export type OwnStatus = Pick<
@@ -78,7 +79,7 @@ export function attemptBegun(release: Release, begin: AttemptStart): StatusChang
         ...(wave === undefined ? {} : { wave }),
         ...(begin.upgrade === true && status.lastApplied === undefined ? { upgrade: true } : {}),
         ...(failures === undefined ? {} : { failures }),
-        ...(skipsHooks(status, begin.cause) ? { skipHooks: true } : {}),
+        ...(skipsHooks(release, begin.cause) ? { skipHooks: true } : {}),
       },
       ...(holdFrom === undefined ? {} : { held: { renderRef, from: holdFrom } }),
       ...remediationAtStart(remediation, begin),
@@ -90,12 +91,14 @@ export function attemptBegun(release: Release, begin: AttemptStart): StatusChang
   };
 }
 
-/** Reports whether the next attempt is one of the automatic retries that follow a successful attempt. */
-export function skipsHooks({ lastAttempted }: ReleaseStatus, cause: AttemptCause): boolean {
+/** Reports whether the next attempt takes over unchanged objects, or automatically retries a successful attempt. */
+export function skipsHooks(release: Release, cause: AttemptCause): boolean {
+  const { lastAttempted } = release.status;
+  if (takeOverMode(release) === 'Unchanged') return true;
   return cause === 'Retry' && (lastAttempted?.outcome === 'Succeeded' || lastAttempted?.skipHooks === true);
 }
 
-/** Reports whether the running attempt is an automatic retry: no other attempt starts with either field. */
+/** Reports whether the running attempt is an automatic retry or a take-over: no other starts with either field. */
 export function isRetrying({ lastAttempted }: ReleaseStatus): boolean {
   return lastAttempted?.failures !== undefined || lastAttempted?.skipHooks === true;
 }
