@@ -1099,6 +1099,13 @@ spec:
                         description: Human-readable revision of the source.
                         type: string
                         maxLength: 1024
+                      generation:
+                        description: Generation of the Release when the attempt started.
+                        type: integer
+                        format: int64
+                      secretValues:
+                        description: The render used values from Secrets, so diffs mask its objects.
+                        type: boolean
                       appliedAt:
                         description: Time at which the attempt started.
                         type: string
@@ -1209,6 +1216,10 @@ spec:
                       format: date-time
                   required:
                     - type
+                blockedSyncRequest:
+                  description: Value of the sync-requested annotation whose attempt could not start.
+                  type: string
+                  maxLength: 253
                 lastSyncRequest:
                   description: Last handled value of the sync-requested annotation.
                   type: string

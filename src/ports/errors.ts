@@ -27,6 +27,8 @@ export const STATUS_CODES = {
 export type StatusReason = keyof typeof STATUS_CODES;
 
 interface StatusDetails {
+  /** Description of the cluster, which is prepended to the message. */
+  readonly cluster?: string;
   readonly causes?: readonly StatusCause[] | undefined;
   readonly retryAfter?: number | undefined;
 }
@@ -34,14 +36,17 @@ interface StatusDetails {
 /** An error response from the API server. */
 export class ApiError extends Error {
   override readonly name = 'ApiError';
+  /** The message without the description of the cluster. */
+  readonly detail: string;
   readonly code: number;
   readonly reason: string;
   readonly causes: readonly StatusCause[];
   /** Seconds, from the Status details or the Retry-After header. */
   readonly retryAfter: number | undefined;
 
-  constructor(message: string, code: number, reason: string, { causes = [], retryAfter }: StatusDetails = {}) {
-    super(message);
+  constructor(message: string, code: number, reason: string, { cluster, causes = [], retryAfter }: StatusDetails = {}) {
+    super(cluster === undefined ? message : `${cluster}: ${message}`);
+    this.detail = message;
     this.code = code;
     this.reason = reason;
     this.causes = causes;

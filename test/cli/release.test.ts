@@ -443,6 +443,124 @@ describe('commands that modify a Release', () => {
   });
 });
 
+/** Creates a Release whose wave 1 waits for a Deployment, with an object of wave 2 that isn't applied. */
+function createHeld(): void {
+  createDegraded();
+  env.setStatus('Release', 'podinfo', {
+    conditions: [condition('Ready', 'Unknown', 'Progressing', 'waiting for wave 1 to become healthy')],
+    lastAttempted: { ...rendered(TWO, '2', 4), attempt: 1, total: 3, phase: 'Waves', wave: 1 },
+  });
+  env.change('ReleaseInventory', 'podinfo', (draft) => {
+    const { entries } = (draft as { spec: { entries: JsonMap[] } }).spec;
+    entries.push({ kind: 'Service', name: 'web', namespace: 'default', version: 'v1', resource: 'services', wave: 2 });
+  });
+}
+
+describe('a held wave', () => {
+  beforeEach(createHeld);
+
+  it('is explained by get with the object and its message', async () => {
+    const { out } = await env.run(['release', 'get', 'podinfo']);
+    expect(out.match(/^Waiting.*/gm)).toEqual(['Waiting for:  Deployment default/web: 0/1 replicas ready']);
+  });
+
+  it('lists objects that are not applied yet last', async () => {
+    const { out } = await env.run(['release', 'health', 'podinfo', '-o', 'jsonpath={.resources[*].kind}']);
+    expect(out).toBe('Deployment ConfigMap Service');
+  });
+
+  it('is named when sync --wait times out', async () => {
+    const { code, err } = await env.run(['release', 'sync', 'podinfo', '--wait'], {
+      connectCluster: async (choice) => ({ ...(await connectByKubeconfig(choice)), clock: env.clock }),
+      onStderr: (text) => void (text.startsWith('release') && env.clock.advance(300_000)),
+    });
+    expect(err).toContain(
+      'after 5m: release podinfo: waiting for wave 1 to become healthy: Deployment default/web: 0/1',
+    );
+    expect(code).toBe(4);
+  });
+});
+
+describe('--watch', () => {
+  beforeEach(createDegraded);
+
+  /** Runs one step after each output, and then interrupts the command. */
+  async function watched(args: readonly string[], isTerminal: boolean, steps: readonly (() => unknown)[]) {
+    const stop = new AbortController();
+    const outputs: string[] = [];
+    const timeouts: unknown[] = [];
+    await env.run(['release', ...args, '--watch', '--request-timeout', '7s'], {
+      isTerminal,
+      now: () => env.clock.now() + outputs.length * 600_000,
+      connectCluster: async (choice) => {
+        const connection = await connectByKubeconfig(choice);
+        const watch: typeof connection.watch = (...call) => {
+          timeouts.push(call[3]);
+          return connection.watch(...call);
+        };
+        return { ...connection, watch, interrupted: () => stop.signal };
+      },
+      onStdout: (text) => void (steps[outputs.push(text) - 1] ?? (() => stop.abort()))(),
+    });
+    return { outputs, timeouts };
+  }
+
+  it.each([
+    [['list'], ' 20m ', [7000]],
+    [['health', 'podinfo'], ' 23m ', [7000, 7000]],
+  ])('of %j advances ages without a change, and uses --request-timeout', async (args, age, expected) => {
+    const { outputs, timeouts } = await watched(args, true, [() => {}, () => {}]);
+    expect([outputs[2], timeouts]).toEqual([expect.stringContaining(age), expected]);
+  });
+
+  it('of list prints only changed rows in a pipe', async () => {
+    const spec = { source: { inline: { objects: [] } } };
+    const { outputs } = await watched(['list'], false, [
+      () => env.create({ apiVersion: 'convoy.kumodo.io/v1alpha1', kind: 'Release', metadata: { name: 'a' }, spec }),
+      () => env.setStatus('Release', 'a', { conditions: [condition('Ready', 'True', 'Succeeded', 'applied 1')] }),
+      () => env.remove('Release', 'a'),
+    ]);
+    expect(outputs).toEqual([
+      expect.stringMatching(/^NAME .*\npodinfo .*\n$/),
+      expect.stringMatching(/^a +Unknown .*\n$/),
+      expect.stringMatching(/^a +True .* applied 1\n$/),
+      'default/a is no longer listed\n',
+    ]);
+  });
+});
+
+describe('a history with several renders of one revision', () => {
+  beforeEach(() => {
+    const row = (digit: string, commit: string, generation: number) => ({
+      renderRef: `sha256:${digit.repeat(64)}`,
+      revision: `main@sha1:${commit.repeat(20)}`,
+      generation,
+      appliedAt: ago(5),
+    });
+    const history = [row('1', 'ab', 2), row('4', 'cd', 2), row('3', 'cd', 2), row('2', 'cd', 1), row('1', 'ab', 1)];
+    const source = { helm: { chart: 'web', repo: { git: { url: 'https://git.example/shop.git' } } } };
+    createRelease({ history, lastApplied: rendered(ONE, '1', 5) }, { source });
+  });
+
+  it('says what has changed', async () => {
+    const { out } = await env.run(['release', 'history', 'podinfo']);
+    expect([...out.matchAll(/Running *(.*)/g)].map(([, notes]) => notes)).toEqual([
+      'restored, applied',
+      'values changed outside the spec',
+      'values changed in generation 2',
+      '',
+      '',
+    ]);
+  });
+
+  it('accepts short commits', async () => {
+    const shown = await env.run(['release', 'history', 'podinfo', '--revision', 'cdcdcdc', '-o', 'json']);
+    expect(JSON.parse(shown.out)).toHaveLength(3);
+    expect((await env.run(['release', 'rollback', 'podinfo', '--to', 'abababa'])).out).toContain('to 111111111111');
+    expect((await env.run(['release', 'rollback', 'podinfo', '--to', 'cdcdcdc'])).err).toContain('ambiguous');
+  });
+});
+
 describe('completion', () => {
   it('suggests the Releases in the selected cluster and namespace', async () => {
     createDegraded();

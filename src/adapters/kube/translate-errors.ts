@@ -68,7 +68,8 @@ export function statusError(status: unknown, description: string, code = 0, retr
   const seconds = asMap(map['details'])['retryAfterSeconds'];
   const message = oneLine(asString(map['message'])) || `the server returned ${statusCode} (${reason})`;
   const hint = hintFor(statusCode, message);
-  return new ApiError(`${description}: ${message}${hint === undefined ? '' : `; ${hint}`}`, statusCode, reason, {
+  return new ApiError(`${message}${hint === undefined ? '' : `; ${hint}`}`, statusCode, reason, {
+    cluster: description,
     causes: causesOf(map['details']),
     retryAfter: typeof seconds === 'number' && seconds > 0 ? seconds : retryAfter,
   });

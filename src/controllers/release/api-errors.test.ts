@@ -105,3 +105,10 @@ test('an object with Secret values is redacted in transient errors', () => {
   expect(thrown).toThrow(expect.objectContaining({ code: 500, retryAfter: 7 }));
   expect(thrown).not.toThrow('hunter2');
 });
+
+test('the cause follows the object, without the address of the cluster', () => {
+  const error = (code: number) => new ApiError('webhook says no', code, 'Any', { cluster: 'context "a" (https://a)' });
+  const message = 'v1 ConfigMap shop/key: webhook says no';
+  for (const code of [400, 403]) expect(failureAt(at('ConfigMap'), error(code), false).message).toBe(message);
+  expect(() => failureAt(at('ConfigMap'), error(500), false)).toThrow(message);
+});

@@ -58,7 +58,7 @@ export function failureAt(
   secretValues: boolean,
 ): Extract<StepResult, { readonly kind: 'failed' }> {
   if (!(error instanceof ApiError)) throw error;
-  if (isTransient(error)) throw secretValues ? redactedError(ref, error) : error;
+  if (isTransient(error)) throw errorAt(ref, error, secretValues);
   const owners = error.causes.filter(({ reason }) => reason === 'FieldManagerConflict');
   if (error.code === 409 && owners.length > 0) {
     const conflicts = owners.map(({ message, field }) => `${message}: ${secretValues ? definedPath(field) : field}`);
@@ -83,9 +83,10 @@ export function failureAt(
   };
 }
 
-/** Returns a copy of the error without the server's message. */
-function redactedError(ref: ObjectRef, { code, reason, causes, retryAfter }: ApiError): ApiError {
-  return new ApiError(`${objectName(ref)}: ${redactedMessage(reason, [])}`, code, reason, { causes, retryAfter });
+/** Returns a copy of the error that names the object instead of the cluster. */
+function errorAt(ref: ObjectRef, { detail, code, reason, causes, retryAfter }: ApiError, redact: boolean): ApiError {
+  const message = redact ? redactedMessage(reason, []) : detail;
+  return new ApiError(`${objectName(ref)}: ${message}`, code, reason, { causes, retryAfter });
 }
 
 function redactedMessage(reason: string, fields: readonly string[]): string {
@@ -95,12 +96,12 @@ function redactedMessage(reason: string, fields: readonly string[]): string {
 
 function errorMessage({ group, kind }: ObjectRef, error: ApiError, secretValues: boolean): string {
   if (error.code === 403) {
-    const denial = explainForbidden(error.message);
+    const denial = explainForbidden(error.detail);
     // Any message other than an RBAC denial may come from a webhook, which can quote the object.
-    return secretValues && denial === error.message ? redactedMessage(error.reason, []) : denial;
+    return secretValues && denial === error.detail ? redactedMessage(error.reason, []) : denial;
   }
   const mayContainSecrets = secretValues || (group === '' && kind === 'Secret');
-  if (!mayContainSecrets || error.code === 404) return error.message;
+  if (!mayContainSecrets || error.code === 404) return error.detail;
   // Use only the first field: its value follows in the message and could imitate further field errors.
   const first = SCHEMA_ERROR.exec(error.message)?.groups?.['first'];
   const fields = first === undefined ? error.causes.map(({ field }) => field) : [first];

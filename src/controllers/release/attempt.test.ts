@@ -461,7 +461,9 @@ describe('a cluster that returns errors', () => {
     await harness.clock.advance(600_000);
     await harness.run();
     expect(harness.conditions).toEqual(['Ready=False ApplyFailed']);
-    expect(harness.readyMessage).toBe('wave 0 was not applied within 10m: failed calling webhook "check.example.com"');
+    expect(harness.readyMessage).toBe(
+      'wave 0 was not applied within 10m: v1 ConfigMap shop/a: failed calling webhook "check.example.com"',
+    );
   });
 
   it('has a rejection unrelated to an object reported once and retried at retryInterval', async () => {

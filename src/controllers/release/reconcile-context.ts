@@ -13,6 +13,7 @@ import type { KubernetesObject } from '../../core/object/kubernetes-object.ts';
 import { readMetadata } from '../../core/object/metadata.ts';
 import {
   type AttemptPlan,
+  blockedRequest,
   conditionsOf,
   hasApplied,
   type OwnStatus,
@@ -265,7 +266,8 @@ export class ReconcileContext {
 
   /** Writes the conditions, along with the status fields in `changed`. */
   writeReport(report: Report, changed: OwnStatus = {}): Promise<void> {
-    return this.writeStatus({ status: { ...ownStatus(this.#release.status), ...changed }, report });
+    const blocked = blockedRequest(this.#release, report);
+    return this.writeStatus({ status: { ...ownStatus(this.#release.status), ...blocked, ...changed }, report });
   }
 
   recordEvent(type: 'Normal' | 'Warning', reason: string, action: string, note: string): void {

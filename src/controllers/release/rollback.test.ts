@@ -46,6 +46,15 @@ describe('a rollback', () => {
     expect(harness.api.store.revision).toBe(before);
   });
 
+  it('records in its own history row when the render became healthy again', async () => {
+    const { first } = await twoVersions();
+    harness.annotate({ [ROLLBACK]: first });
+    await harness.run();
+    expect(harness.status.history?.map((row) => 'healthyAt' in row)).toEqual([false, false, true]);
+    await harness.settle();
+    expect(harness.status.history?.map((row) => 'healthyAt' in row)).toEqual([true, false, true]);
+  });
+
   it('ends when the source produces a new render', async () => {
     const { first } = await twoVersions();
     harness.annotate({ [ROLLBACK]: first });

@@ -429,6 +429,8 @@ const status = object({
       object({
         renderRef: rendered.renderRef,
         revision: rendered.revision,
+        generation: optional(integer('Generation of the Release when the attempt started.')),
+        secretValues: optional(boolean('The render used values from Secrets, so diffs mask its objects.')),
         appliedAt: time('Time at which the attempt started.'),
         healthyAt: optional(time('Time at which all objects were first healthy.')),
         outcome: optional(outcome),
@@ -465,6 +467,7 @@ const status = object({
       'Cluster that the Release is applied to. Follows `spec.target.kubeConfig` as long as that names the same cluster.',
     ),
   ),
+  blockedSyncRequest: optional(text('Value of the sync-requested annotation whose attempt could not start.')),
   lastSyncRequest: optional(text('Last handled value of the sync-requested annotation.')),
 });
 

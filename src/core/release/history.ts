@@ -6,7 +6,7 @@ export type HistoryRow = NonNullable<ReleaseStatus['history']>[number];
 /** Adds a new attempt to the history. Another attempt of the newest render reuses its row. */
 export function withAttempt(
   history: readonly HistoryRow[],
-  row: Pick<HistoryRow, 'renderRef' | 'revision' | 'appliedAt'>,
+  row: Omit<HistoryRow, 'outcome' | 'healthyAt'>,
   limit: number,
 ): readonly HistoryRow[] {
   const [newest, ...older] = history;

@@ -298,8 +298,8 @@ describe('/health', () => {
           firstUnhealthy: '2026-03-02T10:00:30Z',
           assessedRenderRef: 'sha256:1',
         },
-        { kind: 'Job', hook: 'preSync', state: 'Unknown', reason: 'NotApplied' },
         { kind: 'ConfigMap', state: 'Healthy' },
+        { kind: 'Job', hook: 'preSync', state: 'Unknown', reason: 'NotApplied' },
       ],
     });
   });

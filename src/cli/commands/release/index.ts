@@ -8,6 +8,7 @@ import type { HealthFlags } from './run-health.ts';
 import type { HistoryFlags } from './run-history.ts';
 import type { ListFlags } from './run-list.ts';
 import type { RollbackFlags } from './run-rollback.ts';
+import type { SyncFlags } from './run-sync.ts';
 
 /** Registers `convoy release`. */
 export const addReleaseCommand: AddCommand = (program, context) => {
@@ -38,6 +39,7 @@ function addList(release: Command, context: CommandContext): void {
     .option('-A, --all-namespaces', 'list Releases in all namespaces')
     .option('-l, --selector <selector>', 'filter by label selector')
     .option('-o, --output <format>', 'table, wide, json, yaml, name or jsonpath=TEMPLATE', 'table')
+    .option('-w, --watch', 'watch for changes: a live table, or one line per change when piped')
     .action(async (flags: ListFlags) => {
       const { runList } = await import('./run-list.ts');
       context.exit(await runList(flags, context));
@@ -98,6 +100,7 @@ function addHistory(release: Command, context: CommandContext): void {
       .description('List the attempted renders of a Release, newest first.'),
   )
     .option('-o, --output <format>', 'table, json, yaml or jsonpath=TEMPLATE', 'table')
+    .option('--revision <revision>', 'show only this revision, short commit or digest prefix')
     .action(async (name: string, flags: HistoryFlags) => {
       const { runHistory } = await import('./run-history.ts');
       context.exit(await runHistory(name, flags, context));
@@ -139,10 +142,14 @@ function addSync(release: Command, context: CommandContext): void {
       .argument('<name...>', 'names of the Releases')
       .summary('Trigger a reconciliation of a Release')
       .description('Request an immediate attempt: fetch the source, render it and apply the result.'),
-  ).action(async (names: readonly string[], flags: ClusterFlags) => {
-    const { runSync } = await import('./run-sync.ts');
-    context.exit(await runSync(names, flags, context));
-  });
+  )
+    .option('--wait', 'wait until the attempt has ended, and print the cause if it fails')
+    .option('--timeout <duration>', 'maximum time to wait (default: 5m)')
+    .addHelpText('after', '\nExit codes with --wait: 0 succeeded, 1 failed, 4 timed out.')
+    .action(async (names: readonly string[], flags: SyncFlags) => {
+      const { runSync } = await import('./run-sync.ts');
+      context.exit(await runSync(names, flags, context));
+    });
 }
 
 function addRollback(release: Command, context: CommandContext): void {
@@ -158,7 +165,7 @@ function addRollback(release: Command, context: CommandContext): void {
           '  convoy release rollback podinfo --undo',
       ),
   )
-    .option('--to <render>', 'digest prefix or revision to roll back to (default: the last healthy render)')
+    .option('--to <render>', 'revision, short commit or digest prefix (default: the last healthy render)')
     .option('--undo', 'cancel the rollback and track the source again')
     .action(async (name: string, flags: RollbackFlags) => {
       const { runRollback } = await import('./run-rollback.ts');

@@ -10,6 +10,7 @@ import { ageOf } from '../../printers/age.ts';
 import { parseValueOutput, printValue } from '../../printers/print-value.ts';
 import { layOut } from '../../printers/table.ts';
 import { withCluster } from '../with-cluster.ts';
+import { readBlockers } from './read-blockers.ts';
 import { findRelease, shortRender } from './read-release.ts';
 
 /** Raw flags of `release get`. */
@@ -23,14 +24,16 @@ export async function runGet(name: string, flags: GetFlags, context: CommandCont
   return withCluster('release get', flags, context, async (session) => {
     const { object, release } = await findRelease(session, name);
     await session.io.out(
-      format.kind === 'table' ? describe(release, session.io.now()) : await printValue(object, format),
+      format.kind === 'table'
+        ? describe(release, await readBlockers(session, release), session.io.now())
+        : await printValue(object, format),
     );
     return EXIT.ok;
   });
 }
 
 /** Formats a Release like `kubectl describe`: fields, conditions, hooks. */
-function describe(release: Release, now: number): string {
+function describe(release: Release, blockers: readonly string[], now: number): string {
   const { metadata, spec, status } = release;
   const { lastAttempted, lastApplied, lastHealthy, held, healthSummary } = status;
   const rendered = (
@@ -43,6 +46,7 @@ function describe(release: Release, now: number): string {
     ['Suspended', spec.suspend ? 'yes' : ''],
     ['Attempted', rendered(lastAttempted)],
     ['Phase', phaseOf(release)],
+    ...blockers.map((line) => ['Waiting for', line] as const),
     ['Next', nextRetryOf(release, now)],
     ['Remediation', remediationOf(release, now)],
     ['Applied', rendered(lastApplied)],

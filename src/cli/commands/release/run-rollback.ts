@@ -1,6 +1,7 @@
 import { RELEASES, type Release } from '../../../core/api/index.ts';
 import { ConvoyError } from '../../../core/errors/index.ts';
 import { ROLLBACK_TO } from '../../../core/release/names.ts';
+import { isNamedBy } from '../../../core/release/view/history.ts';
 import type { CommandContext } from '../../command-context.ts';
 import { EXIT } from '../../exit-code.ts';
 import type { ClusterFlags } from '../../options/cluster-flags.ts';
@@ -54,7 +55,7 @@ function revisionOf(release: Release, renderRef: string): string {
   return rendersOf(release).find((one) => one.renderRef === renderRef)?.revision ?? 'unknown revision';
 }
 
-/** Resolves `--to`, a digest prefix or a revision. Defaults to the last healthy render. Throws RenderUnknown. */
+/** Resolves `--to`, a revision or a short digest or commit. Defaults to the last healthy render. Throws RenderUnknown. */
 function resolveRender(release: Release, to: string | undefined): string {
   const { metadata, status } = release;
   const { name } = metadata;
@@ -68,11 +69,7 @@ function resolveRender(release: Release, to: string | undefined): string {
     }
     return healthy;
   }
-  const wanted = to.replace(/^sha256:/, '');
-  const all = rendersOf(release);
-  const matching = all.filter(
-    ({ renderRef, revision }) => revision === to || (wanted.length >= 4 && renderRef.startsWith(`sha256:${wanted}`)),
-  );
+  const matching = rendersOf(release).filter((one) => isNamedBy(one, to));
   const refs = [...new Set(matching.map(({ renderRef }) => renderRef))];
   const [only] = refs;
   if (only !== undefined && refs.length === 1) return only;

@@ -4,9 +4,16 @@ import { ApiError } from '../../../ports/errors.ts';
 import type { CommandContext } from '../../command-context.ts';
 import { EXIT } from '../../exit-code.ts';
 import type { ClusterFlags } from '../../options/cluster-flags.ts';
+import { waitLimit } from '../../options/time.ts';
 import type { ClusterSession } from '../with-cluster.ts';
 import { withCluster } from '../with-cluster.ts';
-import { CLI_MANAGER, findRelease } from './read-release.ts';
+import { CLI_MANAGER, findRelease, parseRelease } from './read-release.ts';
+
+/** Raw flags of `release sync`. */
+export interface SyncFlags extends ClusterFlags {
+  readonly wait?: boolean;
+  readonly timeout?: string;
+}
 
 /** Returns the path of a Release's subresource in the aggregated API. */
 export function subresourcePath(
@@ -23,11 +30,15 @@ export function isAggregatedApiUnavailable(error: unknown): boolean {
 }
 
 /** Requests an immediate reconcile of each Release. Returns the exit code. */
-export async function runSync(names: readonly string[], flags: ClusterFlags, context: CommandContext): Promise<number> {
+export async function runSync(names: readonly string[], flags: SyncFlags, context: CommandContext): Promise<number> {
+  const limit = waitLimit(flags, 'release sync');
   return withCluster('release sync', flags, context, async (session) => {
-    for (const name of names) {
+    const requested: Release[] = [];
+    for (const name of new Set(names)) {
       const { release } = await findRelease(session, name);
-      await requestSync(session, release);
+      // The status acknowledges only the annotation, so a request to the aggregated API can't be waited for.
+      if (limit === undefined) await requestSync(session, release);
+      else requested.push(await annotate(session, release));
       await session.io.out(`release ${name}: sync requested\n`);
       if (release.status.held !== undefined) {
         await session.io.err(
@@ -40,7 +51,8 @@ export async function runSync(names: readonly string[], flags: ClusterFlags, con
         );
       }
     }
-    return EXIT.ok;
+    if (limit === undefined) return EXIT.ok;
+    return (await import('./wait-for-sync.ts')).waitForSyncs(session, requested, limit);
   });
 }
 
@@ -50,10 +62,14 @@ async function requestSync(session: ClusterSession, release: Release): Promise<v
     await cluster.raw('POST', subresourcePath(release, 'sync'), { reason: 'Manual' }, session.call);
   } catch (error) {
     if (!isAggregatedApiUnavailable(error)) throw error;
-    const { namespace, name } = release.metadata;
-    const time = new Date(session.io.now()).toISOString();
-    const patch = { metadata: { annotations: { [SYNC_REQUESTED]: `${time} Manual` } } };
-    const options = { fieldManager: CLI_MANAGER, ...session.call };
-    await cluster.patch({ type: RELEASES, namespace, name }, 'merge', patch, options);
+    await annotate(session, release);
   }
+}
+
+/** Sets the sync-requested annotation, and returns the updated Release. */
+async function annotate({ io, connection, call }: ClusterSession, { metadata }: Release): Promise<Release> {
+  const path = { type: RELEASES, namespace: metadata.namespace, name: metadata.name };
+  const patch = { metadata: { annotations: { [SYNC_REQUESTED]: `${new Date(io.now()).toISOString()} Manual` } } };
+  const options = { fieldManager: CLI_MANAGER, ...call };
+  return parseRelease(await connection.cluster.patch(path, 'merge', patch, options)).release;
 }

@@ -12,6 +12,7 @@ import {
 } from '../../../core/release/attempt/index.ts';
 import { SYNC_REQUESTED, shortRef } from '../../../core/release/index.ts';
 import { entriesOf } from '../../../core/release/inventory/index.ts';
+import { hadSecretValues } from '../../../core/release/secret-values.ts';
 import { attemptPlan, renderOfRef } from '../observe.ts';
 import type { ReconcileContext } from '../reconcile-context.ts';
 import { AGAIN, type StepResult } from '../step-result.ts';
@@ -49,6 +50,7 @@ export async function beginAttempt(context: ReconcileContext, state: StateOf<'At
     cause,
     holdFrom,
     upgrade,
+    secretValues: hadSecretValues(cache.stored?.find((one) => one.renderRef === renderRef)?.inputs ?? ''),
     total: plan.entries.filter(({ hook }) => hook === undefined).length,
     phase: hasHooks ? 'PreSync' : 'Waves',
     wave,

@@ -13,7 +13,7 @@ export { mustOutlive, type PruneDecision, pruneDecision } from './prune-decision
 export { ROLLBACK_NEEDS_HEALTH } from './remediation.ts';
 export type { Failure, Remediation, State, StateOf } from './state.ts';
 export * from './status-changes.ts';
-export { annotatedRequest, SYNC_REASONS, type SyncReason } from './sync-request.ts';
+export { annotatedRequest, blockedRequest, SYNC_REASONS, type SyncReason } from './sync-request.ts';
 export { syncTimings } from './sync-timings.ts';
 export {
   hasApplied,

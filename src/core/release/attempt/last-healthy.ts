@@ -7,7 +7,7 @@ import { settleTime } from './sync-timings.ts';
 /**
  * Returns the time (Unix ms) from which the current render counts as healthy. With `remediation`, objects must stay
  * healthy for `settle`. Returns undefined if an object isn't healthy, health assessment isn't configured, or
- * status.lastHealthy already names the render.
+ * the status already records it.
  */
 export function healthyFrom({
   release,
@@ -18,7 +18,11 @@ export function healthyFrom({
   const attempt = status.lastAttempted;
   if (spec.healthAssessment === undefined || attempt === undefined) return undefined;
   const { renderRef, total } = attempt;
-  if (status.lastHealthy?.renderRef === renderRef) return undefined;
+  // A rollback adds a second row for the last healthy render. A row without a generation is from an older operator,
+  // and may have been healthy for long.
+  const row = status.history?.[0];
+  const isRowPending = row?.renderRef === renderRef && row.generation !== undefined && row.healthyAt === undefined;
+  if (status.lastHealthy?.renderRef === renderRef && !isRowPending) return undefined;
   const counted = entries.filter(countsForHealth);
   if (counted.length < total) return undefined;
   const healthy = counted.every((entry) =>

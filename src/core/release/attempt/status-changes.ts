@@ -20,6 +20,7 @@ export type OwnStatus = Pick<
   | 'history'
   | 'hooks'
   | 'lastSyncRequest'
+  | 'blockedSyncRequest'
 >;
 
 /** Desired status after a step. */
@@ -35,6 +36,8 @@ export interface AttemptStart {
   readonly holdFrom: string | undefined;
   /** Whether the Release is past its first install. */
   readonly upgrade?: boolean;
+  /** Whether the render used values from Secrets. */
+  readonly secretValues?: boolean;
   /** Number of rendered objects, excluding hooks. */
   readonly total: number;
   readonly phase: Phase;
@@ -64,7 +67,9 @@ export function attemptBegun(release: Release, begin: AttemptStart): StatusChang
     before !== undefined && before.outcome === undefined && !sameRender
       ? withResult(status.history ?? [], before.renderRef, { outcome: 'Superseded' })
       : (status.history ?? []);
-  const { held: _, hooks: __, remediation, ...kept } = ownStatus(status);
+  const { held: _, hooks: __, blockedSyncRequest: ___, remediation, ...kept } = ownStatus(status);
+  const secret = begin.secretValues === true ? { secretValues: true } : {};
+  const row = { renderRef, revision, generation: metadata.generation, ...secret, appliedAt: now };
   return {
     status: {
       ...kept,
@@ -85,7 +90,7 @@ export function attemptBegun(release: Release, begin: AttemptStart): StatusChang
       ...remediationAtStart(remediation, begin),
       ...(begin.hooks.length === 0 ? {} : { hooks: begin.hooks }),
       ...(request === '' ? {} : { lastSyncRequest: request }),
-      history: withAttempt(superseded, { renderRef, revision, appliedAt: now }, spec.historyLimit),
+      history: withAttempt(superseded, row, spec.historyLimit),
     },
     report: progressing(`applying ${revision}`),
   };
@@ -216,7 +221,7 @@ export function healthRecorded(release: Release, now: string): StatusChange {
   return {
     status: {
       ...own,
-      lastHealthy: { renderRef, revision, time: now },
+      lastHealthy: own.lastHealthy?.renderRef === renderRef ? own.lastHealthy : { renderRef, revision, time: now },
       history: withResult(own.history ?? [], renderRef, { healthyAt: now }),
     },
     report: currentReport(release),

@@ -1,5 +1,6 @@
 import type { Release } from '../../api/index.ts';
 import { SYNC_REQUESTED } from '../names.ts';
+import type { Report } from './conditions.ts';
 
 /**
  * Reason for a sync request:
@@ -22,4 +23,10 @@ export function annotatedRequest({ metadata, status }: Release): SyncReason | un
   const text = metadata.annotations[SYNC_REQUESTED] ?? '';
   if (text === '' || text === status.lastSyncRequest) return undefined;
   return syncReasonOf(text.slice(text.indexOf(' ') + 1));
+}
+
+/** Returns the status field that attributes a failure to a pending manual request, for the client that waits for it. */
+export function blockedRequest(release: Release, { ready }: Report): { readonly blockedSyncRequest?: string } {
+  const isBlocked = ready.status === 'False' && annotatedRequest(release) === 'Manual';
+  return isBlocked ? { blockedSyncRequest: release.metadata.annotations[SYNC_REQUESTED] ?? '' } : {};
 }

@@ -45,7 +45,7 @@ export interface ReleaseHealth extends JsonMap {
   readonly ready?: ConditionSummary;
   /** Counts per state, excluding hooks and objects to be pruned. */
   readonly summary: HealthSummary;
-  /** Worst first. */
+  /** Worst first; objects that aren't applied yet come last. */
   readonly resources: readonly ResourceHealth[];
 }
 
@@ -118,6 +118,7 @@ function unassessed(entry: InventoryEntry, configured: boolean): { readonly reas
 
 function worstFirst(a: ResourceHealth, b: ResourceHealth): number {
   return (
+    Number(a.reason === 'NotApplied') - Number(b.reason === 'NotApplied') ||
     STATES_WORST_FIRST.indexOf(a.state) - STATES_WORST_FIRST.indexOf(b.state) ||
     a.wave - b.wave ||
     compare(a.kind, b.kind) ||
