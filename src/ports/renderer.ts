@@ -76,10 +76,28 @@ export function terminalError(message: string): SourceError {
   return new SourceError(message, 'terminal');
 }
 
+/** What a branch, tag or range points to. */
+export interface SourceVersion {
+  /** As in `Artifact`. */
+  readonly revision: string;
+  /** The Git commit, or the digest of the artifact. */
+  readonly id: string;
+}
+
 /** Fetches the source of a Release. Calls are bounded in size and time, can be aborted, and throw SourceError. */
 export interface SourceFetcher {
-  /** Resolves a branch, tag or range on every call, and downloads only content that isn't cached. */
-  fetch(source: RemoteSource, credentials: SourceCredentials, signal: AbortSignal): Promise<Artifact>;
+  /** Asks the server for the current version. */
+  resolve(source: RemoteSource, credentials: SourceCredentials, signal: AbortSignal): Promise<SourceVersion>;
+  /**
+   * Downloads only content that isn't cached. Fetches a Git repository at `version`, if set; otherwise resolves the
+   * branch, tag or range again.
+   */
+  fetch(
+    source: RemoteSource,
+    credentials: SourceCredentials,
+    signal: AbortSignal,
+    version?: SourceVersion,
+  ): Promise<Artifact>;
 }
 
 /** An object and its location in the source, for messages. */
@@ -137,5 +155,7 @@ export function areSmall(files: readonly { readonly text: string }[]): boolean {
 export interface Renderer {
   /** Changes whenever the same input may render differently, which invalidates stored renders. */
   readonly version: string;
+  /** Reports whether the request is for plain manifests that are rendered without a subprocess. */
+  isSmall(request: RenderRequest): Promise<boolean>;
   render(request: RenderRequest, signal: AbortSignal): Promise<readonly RenderedObject[]>;
 }

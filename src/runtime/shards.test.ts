@@ -190,6 +190,22 @@ describe('shards', () => {
     expect(await cluster.get(lease)).toMatchObject({ metadata: { labels: { x: 'y' } } });
   });
 
+  it('cost only the renewals of one Lease with leader election, which a standby takes over', async () => {
+    const { clock, cluster, replica } = start(1);
+    const b = replica('b');
+    await clock.advance(1000);
+    const verbs: string[] = [];
+    cluster.fault = ({ verb }) => void verbs.push(verb);
+    await clock.advance(6000);
+    expect(verbs).toEqual(['update', 'update', 'update']);
+    const a = replica('a');
+    await clock.advance(20_000);
+    expect(sizes(a, b)).toEqual([0, 1]);
+    b.process.pause();
+    await clock.advance(15_000);
+    expect(sizes(a, b)).toEqual([1, 0]);
+  });
+
   it('stay with their holder when a standby replica stops', async () => {
     const { clock, replica } = start(1);
     const a = replica('a');

@@ -72,9 +72,14 @@ export class Shards {
    */
   async run(signal: AbortSignal, work: (shard: number, signal: AbortSignal) => Promise<void>): Promise<void> {
     const { clock } = this.#options;
-    const heartbeat = this.#heartbeat(signal);
+    // A single shard stays with its holder, so the replicas needn't know of each other.
+    const isElection = this.#options.count === 1;
+    const heartbeat = isElection ? undefined : this.#heartbeat(signal);
+    const stopped = aborted(signal);
     while (!signal.aborted) {
       await this.#reportErrors(() => this.#balance(signal, work));
+      const term = isElection ? this.#terms.get(0) : undefined;
+      if (term !== undefined) await Promise.race([term.ended, stopped]);
       // Twice per retry period, to notice a dead replica in time.
       await pause(clock, SHARD_TIMES.retryPeriod / 2, signal);
     }
@@ -97,7 +102,7 @@ export class Shards {
     await this.#readLeases(signal);
     if (signal.aborted) return;
     const { count, identity } = this.#options;
-    const quota = quotaOf(identity, this.#liveMembers(), count);
+    const quota = count === 1 ? 1 : quotaOf(identity, this.#liveMembers(), count);
     const mine = [...this.#terms].filter(([, { stop }]) => !stop.signal.aborted);
     for (const [, term] of mine.slice(quota)) term.stop.abort();
     const free = this.#leases

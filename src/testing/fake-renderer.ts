@@ -22,6 +22,15 @@ export class FakeFetcher implements SourceFetcher {
   /** Number of artifacts that haven't been released. */
   held = 0;
 
+  /** The sources polled so far. */
+  readonly polled: RemoteSource[] = [];
+
+  resolve: SourceFetcher['resolve'] = async (source) => {
+    this.polled.push(source);
+    if (this.content instanceof SourceError) throw this.content;
+    return { id: this.content.digest, revision: this.content.revision };
+  };
+
   fetch: SourceFetcher['fetch'] = async (source): Promise<Artifact> => {
     this.fetched.push(source);
     if (this.content instanceof SourceError) throw this.content;
@@ -39,6 +48,7 @@ export class FakeRenderer implements Renderer {
   /** Number of renders so far. */
   renders = 0;
   chart: (request: Exclude<RenderRequest, { kind: 'texts' }>) => readonly KubernetesObject[] = () => [];
+  isSmall: Renderer['isSmall'] = async () => false;
 
   async render(request: RenderRequest): Promise<readonly RenderedObject[]> {
     this.renders += 1;

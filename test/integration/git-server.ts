@@ -11,12 +11,14 @@ export interface GitServer {
   close(): Promise<void>;
 }
 
-/** Creates a repository in a folder and serves it over HTTP, under any path. */
-export async function startGitServer(folder: string): Promise<GitServer> {
+/** Creates a repository in a folder and serves it over HTTP, under any path. Requires the bearer token, if set. */
+export async function startGitServer(folder: string, token?: string): Promise<GitServer> {
   const env = { ...process.env, GIT_PROTOCOL: 'version=2' };
   const git = (command: string, input = '') => execFileSync('git', command.split(' '), { cwd: folder, input, env });
-  const handle = ({ method, body, text, write, end }: Exchange): void => {
-    if (method === 'GET') {
+  const handle = ({ headers, method, body, text, write, end }: Exchange): void => {
+    if (token !== undefined && headers.authorization !== `Bearer ${token}`) {
+      text(401, '');
+    } else if (method === 'GET') {
       text(200, String(git('upload-pack --advertise-refs .')), {
         'content-type': 'application/x-git-upload-pack-advertisement',
       });

@@ -3,6 +3,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { NODE_SERVICES } from '../../src/controllers/release/index.ts';
 import { ReleaseCaches } from '../../src/controllers/release/release-cache.ts';
 import { ReleaseReconciler } from '../../src/controllers/release/release-reconciler.ts';
+import { SourcePoller } from '../../src/controllers/release/source/source-poller.ts';
 import {
   API_VERSION,
   INVENTORIES,
@@ -104,7 +105,8 @@ class Environment {
       installation: 'home',
       releases: new Indexer(),
       inventories: new Indexer(INVENTORY_INDEXES),
-      fetches: { tryAcquire: () => () => {} },
+      poller: new SourcePoller({ clock, fetcher: new FakeFetcher(), wake: () => {} }),
+      fetches: { acquire: async () => () => {} },
       renders: { tryAcquire: () => () => {} },
       crossNamespace: true,
       mayAct: () => true,

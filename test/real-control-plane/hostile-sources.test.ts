@@ -1,11 +1,15 @@
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { API_VERSION, SUBRESOURCES_GROUP, VERSION } from '../../src/core/api/index.ts';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { API_VERSION, RELEASES, SUBRESOURCES_GROUP, VERSION } from '../../src/core/api/index.ts';
 import type { JsonMap } from '../../src/core/object/fields.ts';
 import { CONFIG_MAPS, SECRETS } from '../../src/core/object/resource-types.ts';
 import { at, until } from '../../src/testing/contracts/cluster/harness.ts';
 import { startHttpServer, type TestHttpServer } from '../../src/testing/http-server/http-server.ts';
 import { LAYER, startOciRegistry, type TestRegistry } from '../../src/testing/oci-registry.ts';
 import { tarGzip } from '../../src/testing/tar-archive.ts';
+import { startGitServer } from '../integration/git-server.ts';
 import { expectReleaseError, kubeconfig } from './hostile-release.ts';
 import { type InstalledConvoy, installConvoy } from './installed-convoy.ts';
 
@@ -195,4 +199,36 @@ it('responses from non-Kubernetes servers are not exposed', async () => {
   );
   expect(output).not.toContain('hunter2');
   await server.close();
+});
+
+it("the poll of a private repository doesn't serve a tenant whose Secret has the same name", async () => {
+  const directory = mkdtempSync(join(tmpdir(), 'convoy-private-'));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const server = await startGitServer(directory, 'right');
+  onTestFinished(() => server.close());
+  const commit = (name: string) => server.commit({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name } });
+  const login = (token: string) => ({
+    apiVersion: 'v1',
+    kind: 'Secret',
+    metadata: { name: 'git' },
+    stringData: { token },
+  });
+  const spec = {
+    source: { git: { url: `${server.url}/x`, secretRef: { name: 'git' } } },
+    syncPolicy: { interval: '1s' },
+  };
+  const path = { type: RELEASES, namespace: 'owner', name: 'private' };
+  const applied = (revision: string) =>
+    until({ cluster: convoy.admin }, path, (one) => at(one, 'status', 'lastApplied', 'revision') === revision);
+  const first = commit('first');
+  await convoy.tenant('owner');
+  await convoy.apply(
+    [login('right'), { apiVersion: API_VERSION, kind: 'Release', metadata: { name: 'private' }, spec }],
+    'owner',
+  );
+  await applied(first);
+  await convoy.apply([login('wrong')], 'mallory');
+  await expectReleaseError(convoy, 'private', spec, 'denied access');
+  await applied(commit('second'));
+  expect(JSON.stringify(await convoy.admin.get({ ...path, namespace: 'mallory' }))).not.toContain('sha1:');
 });

@@ -220,3 +220,28 @@ describe('the version of the renderer', () => {
     expect((await sourcesOf()).renderer.version).toMatch(/^1 helm=v\d+\.\d+\.\d+\S* kubectl=v\d+\.\d+\.\d+$/);
   });
 });
+
+describe('a directory', () => {
+  it.each([
+    ['a few manifests', { 'sub/a.yaml': object('a'), 'README.md': 'x'.repeat(20_000) }, false],
+    ['large manifests', { 'a.yaml': '#'.repeat(9000), 'sub/b.yaml': '#'.repeat(9000) }, true],
+    ['many files', Object.fromEntries(Array.from({ length: 101 }, (_, n) => [`${n}.yaml`, ''])), true],
+    ['a kustomization', { Kustomization: 'resources: []' }, true],
+  ])('with %s is rendered in the right process', async (_, files, needsProcess) => {
+    registry.push('team/sized', 'v1', [{ mediaType: LAYER, bytes: tarGzip(files) }]);
+    const sources = await sourcesOf({ renderCommand: ['/bin/false'] });
+    const names = namesOf(sources, { kind: 'oci', oci: { url: `${registry.url}/team/sized`, tag: 'v1' } });
+    if (needsProcess) await expect(names).rejects.toThrow('the render subprocess exited');
+    else expect(await names).toEqual([['a', 'sub/a.yaml']]);
+  });
+
+  it('in Git is fetched at the polled version without resolving its ref again', async () => {
+    const { fetcher } = await sourcesOf();
+    const url = `file://${repository}`;
+    const version = await fetcher.resolve({ kind: 'git', git: { url } }, {}, signal);
+    const git = { url, ref: { branch: 'gone' } };
+    const chart = { kind: 'helm', namespace: 'a', helm: { chart: 'shop', repo: { git } } } as const;
+    for (const source of [{ kind: 'git', git } as const, chart])
+      expect(await fetcher.fetch(source, {}, signal, version)).toMatchObject({ revision: version.revision });
+  });
+});

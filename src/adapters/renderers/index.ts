@@ -4,13 +4,10 @@ import { join } from 'node:path';
 import { assertNever } from '../../core/object/assert-never.ts';
 import type { Clock } from '../../ports/clock.ts';
 import {
-  type Artifact,
   areSmall,
   MAX_IN_PROCESS_CHARS,
-  type RemoteSource,
   type Renderer,
   type RenderRequest,
-  type SourceCredentials,
   SourceError,
   type SourceFetcher,
 } from '../../ports/renderer.ts';
@@ -28,6 +25,7 @@ import { DiskArtifactCache } from './artifact-cache/artifact-cache.ts';
 import { scratchIn } from './artifact-cache/scratch.ts';
 import { Downloads } from './downloads/download.ts';
 import { GitFetcher } from './git/fetch-git.ts';
+import type { ResolvedRef } from './git/git-refs.ts';
 import { type ChartEntries, readIndexFile } from './helm/chart-index.ts';
 import { ChartRepositories, type ChartRepositoryOptions } from './helm/chart-repository.ts';
 import { ChartFetcher } from './helm/fetch-chart.ts';
@@ -37,6 +35,7 @@ import { RenderProcess } from './process/render-process.ts';
 import { versionsOfPrograms } from './program-versions.ts';
 import { runProgram, withLimits } from './programs/run-program.ts';
 import { inProcessRenderer } from './render-in-process.ts';
+import { isSmallFolder } from './texts/small-folder.ts';
 import { pickVersion } from './versions/pick-version.ts';
 
 export interface SourcesOptions {
@@ -145,37 +144,55 @@ function createFetcher(
     allowFiles: options.allowFileSources ?? false,
   });
   const oci = new OciFetcher({ cache, open, unpack, pickVersion });
-  const charts = new ChartFetcher({
-    cache,
-    repositories: new ChartRepositories({ download, scratch, readIndex, maxBytes }),
-    openOci: open,
-    fetchGit: (source, field, credentials, signal) => git.fetch(source, field, credentials, signal),
-    unpack,
-    pickVersion,
-    parseYaml,
-  });
-  const fetch = (source: RemoteSource, credentials: SourceCredentials, signal: AbortSignal): Promise<Artifact> => {
+  const repositories = new ChartRepositories({ download, scratch, readIndex, maxBytes });
+  const chartsAt = (resolved: ResolvedRef | undefined) =>
+    new ChartFetcher({
+      cache,
+      repositories,
+      openOci: open,
+      fetchGit: (source, field, credentials, signal) => git.fetch({ ...source, resolved }, field, credentials, signal),
+      unpack,
+      pickVersion,
+      parseYaml,
+    });
+  const fetch: SourceFetcher['fetch'] = (source, credentials, signal, version) => {
+    const resolved = version && { commit: version.id, revision: version.revision };
     switch (source.kind) {
       case 'git':
-        return git.fetch(source.git, 'source.git', credentials, signal);
+        return git.fetch({ ...source.git, resolved }, 'source.git', credentials, signal);
       case 'oci':
         return oci.fetch(source.oci, credentials, signal);
       case 'helm':
-        return charts.fetch(source.helm, credentials, { group: source.namespace, signal });
+        return chartsAt(resolved).fetch(source.helm, credentials, { group: source.namespace, signal });
       default:
         return assertNever(source);
     }
   };
+  const resolve: SourceFetcher['resolve'] = async (source, credentials, signal) => {
+    if (source.kind === 'git') {
+      const { commit, revision } = await git.resolve(source.git, 'source.git', credentials, signal);
+      return { id: commit, revision };
+    }
+    const artifact = await fetch(source, credentials, signal);
+    artifact.release();
+    return { id: artifact.digest, revision: artifact.revision };
+  };
+  const ms = options.fetchTimeout ?? 60_000;
   return {
-    fetch: (source, credentials, signal) =>
-      runStep(`fetching source.${source.kind}`, { clock, ms: options.fetchTimeout ?? 60_000, signal }, (stop) =>
-        fetch(source, credentials, stop),
+    resolve: (source, credentials, signal) =>
+      runStep(`fetching source.${source.kind}`, { clock, ms, signal }, (stop) => resolve(source, credentials, stop)),
+    fetch: (source, credentials, signal, version) =>
+      runStep(`fetching source.${source.kind}`, { clock, ms, signal }, (stop) =>
+        fetch(source, credentials, stop, version),
       ),
   };
 }
 
-function isSmall(request: RenderRequest): boolean {
-  return request.kind === 'texts' && areSmall(request.files);
+async function isSmall(request: RenderRequest): Promise<boolean> {
+  if (request.kind === 'texts') return areSmall(request.files);
+  const isPlain = request.kind === 'folder' && request.kustomize === undefined && request.path === '';
+  // The render reports a directory that can't be read.
+  return isPlain && isSmallFolder(request.artifact.path).catch(() => false);
 }
 
 /** Creates the renderer and parsers for tenant input. Small inputs are handled in-process, others in a subprocess. */
@@ -187,12 +204,15 @@ async function createReaders(
   const inProcess = inProcessRenderer(options, settings);
   const subprocess =
     renderCommand && new RenderProcess({ run: withLimits(TASK_LIMITS), command: renderCommand, settings, withSlot });
-  const render: Renderer['render'] = (request, signal) =>
-    subprocess === undefined || isSmall(request) ? inProcess(request, signal) : subprocess.render(request, signal);
+  const render: Renderer['render'] = async (request, signal) =>
+    subprocess === undefined || (await isSmall(request))
+      ? inProcess(request, signal)
+      : subprocess.render(request, signal);
   const { helm = 'helm', kubectl = 'kubectl' } = programs;
   return {
     renderer: {
       version: `${RENDERER_VERSION} ${await versionsOfPrograms(runProgram, { helm, kubectl }, searchPath)}`,
+      isSmall,
       render: (request, signal) =>
         runStep('rendering', { clock, ms: options.renderTimeout ?? 60_000, signal }, (stop) => render(request, stop)),
     },

@@ -21,11 +21,13 @@ import { ReleaseCaches } from './release-cache.ts';
 import { ReleaseLimiter, type ReleaseLimiterOptions, SLOT_RETRY_DELAY } from './release-limiter.ts';
 import { ReleaseReconciler } from './release-reconciler.ts';
 import type { Services } from './services.ts';
+import { FETCHES, SourcePoller } from './source/source-poller.ts';
 import {
   dependencyHandler,
   desiredStateChanged,
   inventoryHandler,
   kubeConfigHandler,
+  pollHandler,
   sourceHandler,
 } from './watches.ts';
 
@@ -36,13 +38,22 @@ export { RELEASE_INDEXES } from './watches.ts';
 export interface ReleaseControllerOptions
   extends Omit<
     Services,
-    'clock' | 'sha256' | 'compress' | 'decompress' | 'releases' | 'inventories' | 'fetches' | 'renders' | 'mayAct'
+    | 'clock'
+    | 'sha256'
+    | 'compress'
+    | 'decompress'
+    | 'releases'
+    | 'inventories'
+    | 'poller'
+    | 'fetches'
+    | 'renders'
+    | 'mayAct'
   > {
   /** Informers that the caller runs. The Release informer needs `RELEASE_INDEXES`. */
   readonly informers: {
     readonly releases: Informer;
     readonly inventories: Informer;
-    /** Optional watches of source inputs. Without them, changes are only seen at the sync interval. */
+    /** Optional watches of source inputs. Without them, changes are only seen when the source is next read. */
     readonly configMaps?: Informer;
     readonly secrets?: Informer;
   };
@@ -55,8 +66,6 @@ export interface ReleaseController extends Runnable {
   requestSync(key: string, reason: SyncReason): boolean;
 }
 
-/** Limits on concurrent fetches. A hanging server blocks a fetch for the full one-minute timeout. */
-const FETCHES = { count: 24, perNamespace: 8, perServer: 4 } as const;
 /** Limits on concurrent renders, from the operator's memory budget in docs/spec/operator.md. */
 const RENDERS = { count: 3, perNamespace: 2 } as const;
 /** Limits on concurrent reconciles of large renders. Each may hold 60 MB of objects and block the event loop. */
@@ -127,12 +136,19 @@ export function releaseController(context: ControllerContext, options: ReleaseCo
   const limiter = (limits: Omit<ReleaseLimiterOptions, 'clock' | 'wake'>): ReleaseLimiter =>
     new ReleaseLimiter({ ...limits, clock, wake: (key) => controller.enqueue(key) });
   const [fetches, renders, large] = [limiter(FETCHES), limiter(RENDERS), limiter(LARGE_RELEASES)];
+  const wake = (key: string): void => {
+    const cache = caches.peek(key);
+    cache?.invalidateSource();
+    if (cache !== undefined) controller.enqueue(key);
+  };
+  const poller = new SourcePoller({ clock, fetcher: options.fetcher, wake });
   const services: Services = {
     ...options,
     ...NODE_SERVICES,
     clock,
     releases,
     inventories: informers.inventories.store,
+    poller,
     fetches,
     renders,
     mayAct: (uid) => ownership.mayWrite(uid),
@@ -161,6 +177,7 @@ export function releaseController(context: ControllerContext, options: ReleaseCo
   };
   const builder = newController(context, 'release')
     .for(informers.releases, desiredStateChanged)
+    .watchesWith(informers.releases, () => pollHandler(poller))
     .watchesWith(informers.releases, (enqueue) => dependencyHandler(releases, caches, enqueue))
     .watchesWith(informers.inventories, inventoryHandler);
   for (const [kind, informer] of [
@@ -178,7 +195,7 @@ export function releaseController(context: ControllerContext, options: ReleaseCo
     .complete(limited(reconciler, clock, acquireSlots, [fetches, renders, large, remote]));
   return {
     name: controller.name,
-    run: (signal) => controller.run(signal),
+    run: (signal) => controller.run(signal).finally(() => poller.clear()),
     requestSync: (key, reason) => {
       const { namespace, name } = splitKey(key);
       const release = releases.get(namespace, name);
@@ -189,7 +206,10 @@ export function releaseController(context: ControllerContext, options: ReleaseCo
       const cache = uid === undefined ? undefined : caches.of(key, uid);
       cache?.requests.add(reason);
       // A manual sync must use the latest source.
-      if (reason === 'Manual') cache?.invalidateSource();
+      if (reason === 'Manual') {
+        poller.requestNewest(key);
+        cache?.invalidateSource();
+      }
       return true;
     },
   };

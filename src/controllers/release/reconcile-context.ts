@@ -76,6 +76,8 @@ export class ReconcileContext {
   abandonReason = '';
   /** Plan of the current attempt, loaded on demand. */
   plan: AttemptPlan | undefined;
+  /** Set once the current read of the source has subscribed to a poll: the revision that it found, or ''. */
+  polledRevision: string | undefined;
   #content: SourceContent | undefined;
   #release: Release;
   #pages: readonly ReleaseInventory[];

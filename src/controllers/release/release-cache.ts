@@ -34,6 +34,8 @@ export class LargeRenderError extends Error {
 /** State of a Release cached between reconciles. Losing it only costs reading the source and the Secrets again. */
 export class ReleaseCache {
   source: CachedSource | undefined;
+  /** Number of calls to `invalidateSource`, by which a read detects that its result is already stale. */
+  invalidations = 0;
   /** Stored renders; undefined until they are read. */
   stored: readonly StoredRenderInfo[] | undefined;
   /** Names of the known inventory pages; undefined until they are read. */
@@ -84,6 +86,7 @@ export class ReleaseCache {
   /** Forces the next step to read the source again. */
   invalidateSource(): void {
     this.source = undefined;
+    this.invalidations += 1;
   }
 }
 

@@ -22,6 +22,19 @@ function informersOf({ api, clock }: ReleaseHarness) {
   };
 }
 
+function runUntilTestEnds(
+  { clock }: ReleaseHarness,
+  parts: readonly Pick<Informer, 'run'>[],
+  stop = new AbortController(),
+): void {
+  const running = parts.map((one) => one.run(stop.signal));
+  onTestFinished(async () => {
+    stop.abort();
+    await clock.advance(10);
+    await Promise.all(running);
+  });
+}
+
 it('requestSync succeeds only while the controller is running and its lease is valid', async () => {
   const harness = new ReleaseHarness();
   const { clock } = harness;
@@ -57,16 +70,43 @@ it('a cluster that never responds leaves workers for the other Releases of the n
   const controller = releaseController(controllerContext(clock), { ...harness.services, informers });
   const target = { kubeConfig: { secretRef: { name: 'silent' } } };
   for (let index = 0; index < 20; index += 1) harness.release([configMap('far')], { target }, { name: `far-${index}` });
-  const running = [informers.releases, informers.inventories, controller].map((one) => one.run(stop.signal));
-  onTestFinished(async () => {
-    stop.abort();
-    await clock.advance(10);
-    await Promise.all(running);
-  });
+  runUntilTestEnds(harness, [informers.releases, informers.inventories, controller], stop);
   await clock.advance(10);
   harness.release([configMap('near')]);
   await vi.waitFor(async () => {
     await clock.advance(10);
     expect(harness.conditions).toEqual(['Ready=True Succeeded']);
   }, 10_000);
+});
+
+it('Releases of one repository share a poll, and are reconciled only if it finds a change', async () => {
+  const harness = new ReleaseHarness();
+  const { clock, fetcher } = harness;
+  const informers = informersOf(harness);
+  const controller = releaseController(controllerContext(clock), { ...harness.services, informers });
+  const names = [...'abcdefgh'];
+  const specOf = (path: string) => ({ source: { git: { url: 'https://git.example/all', path } } });
+  harness.renderer.isSmall = async () => true;
+  harness.renderer.chart = () => [configMap(`render-${harness.renderer.renders}`)];
+  for (const name of names) harness.releaseOf(specOf(name), { name });
+  runUntilTestEnds(harness, [informers.releases, informers.inventories, controller]);
+  const allReach = (revision: string) =>
+    vi.waitFor(async () => {
+      await clock.advance(100);
+      expect(informers.releases.store.list()).toMatchObject(
+        names.map(() => ({ status: { lastApplied: { revision } } })),
+      );
+    }, 10_000);
+  await allReach('main@sha1:0');
+  await clock.advance(60_000);
+  const get = vi.spyOn(harness.cluster, 'get');
+  await clock.advance(600_000);
+  expect([fetcher.polled.length, fetcher.fetched.length, get.mock.calls]).toEqual([3, names.length, []]);
+
+  fetcher.content = { digest: 'sha256:1', revision: 'main@sha1:1' };
+  controller.requestSync('shop/a', 'Manual');
+  await allReach('main@sha1:1');
+  for (const name of names) harness.releaseOf({ ...specOf(name), suspend: true }, { name });
+  await clock.advance(600_000);
+  expect(fetcher.polled).toHaveLength(4);
 });

@@ -25,6 +25,7 @@ import { NODE_SERVICES } from './index.ts';
 import { ReleaseCaches } from './release-cache.ts';
 import { ReleaseReconciler } from './release-reconciler.ts';
 import type { Services } from './services.ts';
+import { SourcePoller } from './source/source-poller.ts';
 
 const BY = { manager: 'somebody' };
 const KEY = 'shop/web';
@@ -59,6 +60,11 @@ export class ReleaseHarness {
   fetchesAreFull = false;
   rendersAreFull = false;
   #caches = new ReleaseCaches();
+  readonly #poller = new SourcePoller({
+    clock: this.clock,
+    fetcher: this.fetcher,
+    wake: (key) => this.#caches.peek(key)?.invalidateSource(),
+  });
   #reconciler: ReleaseReconciler;
 
   constructor() {
@@ -122,7 +128,8 @@ export class ReleaseHarness {
       inventories: {
         indexed: (_, release) => listed('releaseinventories').filter((page) => releaseOfPage(page) === release),
       },
-      fetches: { tryAcquire: () => (this.fetchesAreFull ? undefined : () => {}) },
+      poller: this.#poller,
+      fetches: { acquire: async () => (this.fetchesAreFull ? undefined : () => {}) },
       renders: { tryAcquire: () => (this.rendersAreFull ? undefined : () => {}) },
       crossNamespace: this.crossNamespace,
       mayAct: (uid) => this.mayAct && uid !== this.foreign,
@@ -135,6 +142,7 @@ export class ReleaseHarness {
 
   /** Simulates a restart, which drops all cached state. */
   restart(): void {
+    this.#poller.clear();
     this.#caches = new ReleaseCaches();
     this.#reconciler = this.#start();
   }

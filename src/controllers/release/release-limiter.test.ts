@@ -77,3 +77,15 @@ test('a reservation is freed when the reconcile ends without using it', async ()
   limiter.reconciled('shop/c', clock.now() - 2);
   expect(woken, 'a reconcile that started before the wake-up keeps the reservation').toEqual(['shop/b', 'shop/c']);
 });
+
+test('acquire waits for a slot that was just taken, but not for one that hangs', async () => {
+  const { limiter, clock } = limiterOf(4, 1);
+  const freeSlot = await limiter.acquire('shop/a', 'one');
+  const second = limiter.acquire('shop/b', 'one');
+  freeSlot?.();
+  expect(await second).toBeDefined();
+  const third = limiter.acquire('shop/c', 'one');
+  await clock.advance(2000);
+  expect(await third).toBeUndefined();
+  expect(await limiter.acquire('shop/d', 'one')).toBeUndefined();
+});

@@ -1,8 +1,9 @@
 import type { Clock } from '../../ports/clock.ts';
 import { splitKey } from '../../runtime/object-key.ts';
+import { pause } from '../../runtime/pause.ts';
 
 export interface ReleaseLimiterOptions {
-  readonly clock: Pick<Clock, 'now'>;
+  readonly clock: Clock;
   /** Total number of slots. */
   readonly count: number;
   /** Slots per namespace, since all its Releases may be slow or hang. */
@@ -17,13 +18,15 @@ export interface ReleaseLimiterOptions {
 export const SLOT_RETRY_DELAY = 30_000;
 /** Time (ms) for which a slot is reserved for a woken Release, which may have been deleted. */
 const RESERVATION_TTL = 5_000;
+/** Time (ms) after a slot was acquired in which it is expected to be freed soon. */
+const BRIEF_HOLD = 2_000;
 
 /** The counters that a slot increments, with the limit of each. */
 type Limits = ReadonlyMap<string, number>;
 
 /**
- * Limits how many Releases do one kind of work concurrently. It never blocks, so a waiting Release doesn't occupy a
- * worker. When a slot is freed, it wakes waiting Releases round-robin by namespace.
+ * Limits how many Releases do one kind of work concurrently. A waiting Release occupies a worker only
+ * briefly. When a slot is freed, it wakes waiting Releases round-robin by namespace.
  */
 export class ReleaseLimiter {
   readonly #options: ReleaseLimiterOptions;
@@ -33,9 +36,36 @@ export class ReleaseLimiter {
   readonly #waiting = new Map<string, Map<string, string>>();
   /** Slots reserved for woken Releases. */
   readonly #reserved = new Map<string, { readonly limits: Limits; readonly until: number }>();
+  /** Slots taken by `acquire`, oldest first. `freed` aborts when the slot is freed. */
+  readonly #held = new Set<{ readonly group: string; readonly since: number; readonly freed: AbortSignal }>();
 
   constructor(options: ReleaseLimiterOptions) {
     this.#options = options;
+  }
+
+  /**
+   * Acquires a slot like `tryAcquire`, but first waits for one that the namespace has just taken for the same server.
+   * Most fetches are cache hits, and a requeue costs API requests.
+   */
+  async acquire(release: string, server: string): Promise<(() => void) | undefined> {
+    const { clock } = this.#options;
+    const { namespace } = splitKey(release);
+    const group = `${namespace} ${server}`;
+    while (!this.#reserved.has(release) && !this.#hasSlot(this.#limits(namespace, server))) {
+      const held = [...this.#held].filter((one) => one.group === group);
+      const ms = (held[0]?.since ?? Number.NEGATIVE_INFINITY) + BRIEF_HOLD - clock.now();
+      if (ms <= 0 || (await pause(clock, ms, AbortSignal.any(held.map(({ freed }) => freed))))) break;
+    }
+    const freeSlot = this.tryAcquire(release, server);
+    if (freeSlot === undefined) return undefined;
+    const freed = new AbortController();
+    const slot = { group, since: clock.now(), freed: freed.signal };
+    this.#held.add(slot);
+    return () => {
+      this.#held.delete(slot);
+      freeSlot();
+      freed.abort('freed');
+    };
   }
 
   /** Returns a function that frees the acquired slot, or undefined if the Release must wait until it is woken. */

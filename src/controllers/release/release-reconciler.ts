@@ -51,6 +51,7 @@ export class ReleaseReconciler implements Reconciler<string> {
 
   drop(key: string): void {
     this.#options.caches.forget(key);
+    this.#options.services.poller.forget(key);
   }
 
   async reconcile(key: string, signal: AbortSignal, log: Logger): Promise<Result> {
@@ -65,7 +66,7 @@ export class ReleaseReconciler implements Reconciler<string> {
       if (uid !== undefined && !services.mayAct(uid)) throw new NotOwnerError(`${key} is owned by another replica`);
       for (const page of pages) if (isOrphaned(page, uid)) await deleteOrphanedPage(services.home, page);
       if (object === undefined || uid === undefined) {
-        caches.forget(key);
+        this.drop(key);
         return DONE;
       }
       const context = await ReconcileContext.begin(services, caches.of(key, uid), object, signal);

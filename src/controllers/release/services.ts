@@ -8,6 +8,7 @@ import type { Renderer, SourceFetcher } from '../../ports/renderer.ts';
 import type { SlotOptions } from '../../ports/source-tools.ts';
 import type { ObjectReader } from '../../runtime/indexer.ts';
 import type { ReleaseLimiter } from './release-limiter.ts';
+import type { SourcePoller } from './source/source-poller.ts';
 
 /** Dependencies of the release controller. */
 export interface Services {
@@ -32,7 +33,8 @@ export interface Services {
   /** Informer cache with the index PAGES_OF_RELEASE. Only used to find pages; their content is read from the server. */
   readonly inventories: Pick<ObjectReader, 'indexed'>;
   /** Limiter for concurrent fetches. */
-  readonly fetches: Pick<ReleaseLimiter, 'tryAcquire'>;
+  readonly fetches: Pick<ReleaseLimiter, 'acquire'>;
+  readonly poller: SourcePoller;
   /** Limiter for concurrent renders in subprocesses. */
   readonly renders: Pick<ReleaseLimiter, 'tryAcquire'>;
   /** Whether a Release may reference objects in other namespaces. */

@@ -39,7 +39,7 @@ describe('a source', () => {
     expect(result).toMatchObject({ kind: 'after', ms: 30_000 });
   });
 
-  it('on a server is fetched once per interval and rendered only on change, and its files are released', async () => {
+  it('on a server is polled once per interval and rendered only on change, and its files are released', async () => {
     harness.renderer.chart = () => [configMap('a', { value: String(harness.renderer.renders) })];
     harness.releaseOf({ source: { git: { url: 'https://git.example/web' } } });
     await harness.run();
@@ -50,7 +50,8 @@ describe('a source', () => {
     harness.restart();
     await harness.run();
     // The stored render is reused, although the chart would render differently each time.
-    expect([harness.fetcher.fetched.length, harness.renderer.renders, harness.fetcher.held]).toEqual([3, 1, 0]);
+    expect([harness.fetcher.polled.length, harness.renderer.renders, harness.fetcher.held]).toEqual([3, 1, 0]);
+    expect(harness.fetcher.fetched).toHaveLength(2);
     harness.fetcher.content = { digest: 'sha256:1', revision: 'main@sha1:1' };
     await harness.clock.advance(300_000);
     await harness.run();
@@ -69,7 +70,7 @@ describe('a source', () => {
     await harness.run();
     expect(harness.conditions).toEqual(['Ready=True Succeeded']);
     harness.fetchesAreFull = true;
-    await harness.clock.advance(300_000);
+    await harness.clock.advance(3_600_000);
     await harness.run();
     expect(harness.conditions).toEqual(['Ready=True Succeeded']);
     harness.fetchesAreFull = false;
@@ -124,6 +125,41 @@ describe('a source', () => {
     await harness.clock.advance(30_000);
     await harness.run();
     expect(harness.renderer.renders).toBe(2);
+  });
+
+  it('that is a small directory is rendered without waiting for a slot', async () => {
+    harness.rendersAreFull = true;
+    harness.renderer.isSmall = async () => true;
+    harness.renderer.chart = () => [configMap('a')];
+    harness.releaseOf({ source: { git: { url: 'https://git.example/web' } } });
+    await harness.run();
+    expect(harness.conditions).toEqual(['Ready=True Succeeded']);
+  });
+
+  it('that changes during its fetch is fetched again', async () => {
+    const { fetch } = harness.fetcher;
+    harness.fetcher.fetch = async (...call) => {
+      harness.fetcher.fetch = fetch;
+      const artifact = await fetch(...call);
+      harness.fetcher.content = { digest: 'sha256:1', revision: 'main@sha1:1' };
+      await harness.clock.advance(300_000);
+      return artifact;
+    };
+    harness.renderer.chart = () => [configMap('a')];
+    harness.releaseOf({ source: { git: { url: 'https://git.example/web' } } });
+    await harness.run();
+    expect(harness.status.lastApplied?.revision).toBe('main@sha1:1');
+  });
+
+  it('is no longer polled once its Secret is deleted', async () => {
+    harness.create({ apiVersion: 'v1', kind: 'Secret', metadata: { name: 'login', namespace: 'shop' } });
+    harness.releaseOf({ source: { git: { url: 'https://git.example/web', secretRef: { name: 'login' } } } });
+    await harness.run();
+    harness.remove('v1', 'Secret', 'login');
+    harness.sourceChanged();
+    await harness.run();
+    await harness.clock.advance(600_000);
+    expect(harness.fetcher.polled).toHaveLength(1);
   });
 
   it('that hangs is aborted when the Release is deleted', async () => {

@@ -9,6 +9,7 @@ import type { ObjectReader } from '../../runtime/indexer.ts';
 import type { InformerHandler } from '../../runtime/informer.ts';
 import { keyOf } from '../../runtime/object-key.ts';
 import type { ReleaseCaches } from './release-cache.ts';
+import type { SourcePoller } from './source/source-poller.ts';
 
 /** Index of Releases by their dependencies. */
 export const BY_DEPENDENCY = 'dependency';
@@ -66,6 +67,12 @@ export function dependencyHandler(releases: ObjectReader, caches: ReleaseCaches,
     },
     deleted: dependents,
   };
+}
+
+/** Reports new specs, requests and deletions to the poller. */
+export function pollHandler(poller: SourcePoller): InformerHandler {
+  const observe = (object: KubernetesObject): void => poller.observe(keyOf(object), readMetadata(object));
+  return { added: observe, updated: observe, deleted: (object) => poller.forget(keyOf(object)) };
 }
 
 function desiredState(object: KubernetesObject): string {

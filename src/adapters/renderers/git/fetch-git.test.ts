@@ -195,6 +195,24 @@ describe('a commit of a repository', () => {
     expect(calls.filter(({ args }) => args.includes('fetch'))).toHaveLength(1);
   });
 
+  it('is exported with the same four processes for any number of folders', async () => {
+    const { fetch, calls } = setUp();
+    await Promise.all(['deploy', 'base', 'overlays/prod'].map((path) => fetch({ path })));
+    await fetch({ path: 'overlays/lone' });
+    expect(calls.filter(({ args }) => args[0] !== 'ls-remote')).toHaveLength(4);
+  });
+
+  it('is exported with the files that are too large for its snapshot', async () => {
+    git('checkout', '--quiet', '-b', 'mixed', 'main');
+    write('deploy/large.txt', 'x'.repeat(9e6));
+    commit('mixed');
+    git('checkout', '--quiet', 'main');
+    const source = { path: 'deploy', ref: { branch: 'mixed' } };
+    const artifact = await setUp({ bytes: 1e7 }).fetch(source);
+    expect([app(artifact), readFileSync(join(artifact.path, 'large.txt')).length]).toEqual(['kind: Second\n', 9e6]);
+    await expect(setUp({ bytes: 1e7, fillDisk: 1e6 }).fetch(source)).rejects.toThrow('cache is full');
+  });
+
   it('has the same digest as another commit with an identical directory', async () => {
     const { fetch } = setUp();
     const [one, two] = [await fetch({ path: 'deploy' }), await fetch({ path: 'deploy', ref: { branch: 'links' } })];

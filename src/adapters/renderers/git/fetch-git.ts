@@ -1,10 +1,11 @@
-import { plainLine } from '../../../core/errors/index.ts';
 import { insidePath, readSourceAddress, type SourceAddress } from '../../../core/source/index.ts';
 import { type Artifact, type SourceCredentials, SourceError } from '../../../ports/renderer.ts';
 import type { ArtifactCache, ArtifactWriter, Filled, PickVersion, Scratch } from '../../../ports/source-tools.ts';
+import { CommitReader, type InWorkspace } from './commit-reader.ts';
+import { CommitSnapshots, readSnapshot } from './commit-snapshot.ts';
 import { type GitSource, type ResolvedRef, resolveRef } from './git-refs.ts';
 import { fetchCommit } from './git-repository.ts';
-import { listTree, readBlobs, type TreeEntry } from './git-tree.ts';
+import type { TreeEntry } from './git-tree.ts';
 import { type GitProgram, GitWorkspace } from './git-workspace.ts';
 
 export interface GitFetcherOptions extends GitProgram {
@@ -18,9 +19,22 @@ export interface GitFetcherOptions extends GitProgram {
 /** Fetches directories from Git repositories using the git binary. */
 export class GitFetcher {
   readonly #options: GitFetcherOptions;
+  readonly #snapshots = new CommitSnapshots();
 
   constructor(options: GitFetcherOptions) {
     this.#options = options;
+  }
+
+  /** Resolves the ref to a commit. `field` identifies the source in messages. */
+  async resolve(
+    source: GitSource,
+    field: string,
+    credentials: SourceCredentials,
+    signal: AbortSignal,
+  ): Promise<ResolvedRef> {
+    return this.#inWorkspace(this.#address(source, field), credentials, signal, (workspace) =>
+      resolveRef(workspace, source.ref, this.#options.pickVersion),
+    );
   }
 
   /**
@@ -28,7 +42,7 @@ export class GitFetcher {
    * kustomization refers to a parent directory. `field` identifies the source in messages.
    */
   async fetch(
-    source: GitSource,
+    source: GitSource & { readonly resolved?: ResolvedRef | undefined },
     field: string,
     credentials: SourceCredentials,
     signal: AbortSignal,
@@ -38,10 +52,8 @@ export class GitFetcher {
     if (path === undefined || path.includes('\n')) {
       throw new SourceError(`${field}.path points outside the repository; use a path relative to its root`, 'terminal');
     }
-    const { pickVersion, cache } = this.#options;
-    const resolved = await this.#inWorkspace(address, credentials, signal, (workspace) =>
-      resolveRef(workspace, source.ref, pickVersion),
-    );
+    const { cache } = this.#options;
+    const resolved = source.resolved ?? (await this.resolve(source, field, credentials, signal));
     const { commit, revision } = resolved;
     // The key includes the credentials, so that a tenant without access can't read the repository from the cache.
     const scope = [address.url.href, JSON.stringify(Object.entries(credentials).sort()), commit];
@@ -50,9 +62,13 @@ export class GitFetcher {
         this.#inWorkspace(address, credentials, end, (workspace) => fetchCommit(workspace, commit, whole)),
       );
       try {
-        return await this.#inWorkspace(address, credentials, stop, (workspace) =>
-          new CommitExporter(workspace, repository.path, resolved, writer).run(path),
+        const inWorkspace: InWorkspace = (work) => this.#inWorkspace(address, credentials, stop, work);
+        const snapshot = await this.#snapshots.of(repository.path, stop, () =>
+          inWorkspace((workspace) => readSnapshot(workspace, repository.path, commit)),
         );
+        const origin = { ...resolved, shown: address.shown, repository: repository.path };
+        const reader = new CommitReader({ ...origin, snapshot, limits: writer.limits, inWorkspace });
+        return await new CommitExporter(reader, writer).run(path);
       } finally {
         repository.release();
       }
@@ -102,70 +118,32 @@ async function textOf(content: AsyncIterable<Uint8Array>, maxLength: number): Pr
 
 /** Exports one commit from a repository into an artifact. */
 class CommitExporter {
-  readonly #workspace: GitWorkspace;
-  readonly #resolved: ResolvedRef;
+  readonly #reader: CommitReader;
   readonly #writer: ArtifactWriter;
-  readonly #repository: string;
 
-  constructor(workspace: GitWorkspace, repository: string, resolved: ResolvedRef, writer: ArtifactWriter) {
-    this.#workspace = workspace;
-    this.#resolved = resolved;
+  constructor(reader: CommitReader, writer: ArtifactWriter) {
+    this.#reader = reader;
     this.#writer = writer;
-    this.#repository = repository;
   }
 
   async run(path: string): Promise<Filled> {
-    const tree = await this.#treeAt(path);
-    const entries = await this.#list(tree);
+    const { tree, entries } = await this.#reader.list(path);
     if (path !== '' && (await this.#refersToParent(entries))) {
-      const root = await this.#treeAt('');
-      await this.#write(await this.#list(root));
-      return { digest: `${root}/${path}`, path };
+      const root = await this.#reader.list('');
+      await this.#write(root.entries);
+      return { digest: `${root.tree}/${path}`, path };
     }
     await this.#write(entries);
     return { digest: tree };
   }
 
-  /**
-   * Returns the tree ID of a directory.
-   *
-   * @throws SourceError if the commit or the directory doesn't exist
-   */
-  async #treeAt(path: string): Promise<string> {
-    const { commit, revision } = this.#resolved;
-    const { shown } = this.#workspace.address;
-    const names = [`${commit}^{commit}`, path === '' ? `${commit}^{tree}` : `${commit}:${path}`];
-    const { stdout } = await this.#workspace.git(['-C', this.#repository, 'cat-file', '--batch-check'], {
-      input: `${names.join('\n')}\n`,
-    });
-    // Each line is `OID TYPE SIZE`, or the name followed by an error.
-    const [isCommit, found = ''] = stdout.toString('utf8').split('\n');
-    if (!/^[0-9a-f]{40,64} commit /.test(isCommit ?? '')) {
-      throw new SourceError(`${shown} has no commit ${commit}; check ref`, 'terminal');
-    }
-    const [, oid, type] = /^([0-9a-f]{40,64}) (tree|blob|commit) \d+$/.exec(found) ?? [];
-    if (oid === undefined || type !== 'tree') {
-      const what = oid === undefined ? `there is no folder ${plainLine(path)}` : `${plainLine(path)} is not a folder`;
-      throw new SourceError(`${shown}: ${what} at ${revision}; check path`, 'terminal');
-    }
-    return oid;
-  }
-
-  #list(tree: string): Promise<TreeEntry[]> {
-    return listTree(this.#workspace, this.#repository, tree, this.#writer.limits);
-  }
-
   async #refersToParent(entries: readonly TreeEntry[]): Promise<boolean> {
     let above = false;
     const kustomizations = entries.filter(({ path, kind }) => kind === 'file' && KUSTOMIZATION.test(path));
-    await readBlobs(
-      this.#workspace,
-      { repository: this.#repository, entries: kustomizations, limits: this.#writer.limits },
-      async (_entry, content) => {
-        const text = await textOf(content, MAX_KUSTOMIZATION_BYTES);
-        above ||= PARENT_REFERENCE.test(text);
-      },
-    );
+    await this.#reader.read(kustomizations, async (_entry, content) => {
+      const text = await textOf(content, MAX_KUSTOMIZATION_BYTES);
+      above ||= PARENT_REFERENCE.test(text);
+    });
     return above;
   }
 
@@ -174,13 +152,9 @@ class CommitExporter {
     // Submodules become empty directories, as in a plain clone.
     for (const { path, kind } of entries) if (kind === 'submodule') await writer.folder(path);
     const blobs = entries.filter(({ kind }) => kind !== 'submodule');
-    await readBlobs(
-      this.#workspace,
-      { repository: this.#repository, entries: blobs, limits: writer.limits },
-      async ({ path, kind }, content) => {
-        if (kind === 'link') writer.link(path, await textOf(content, MAX_LINK_BYTES));
-        else await writer.file(path, content);
-      },
-    );
+    await this.#reader.read(blobs, async ({ path, kind }, content) => {
+      if (kind === 'link') writer.link(path, await textOf(content, MAX_LINK_BYTES));
+      else await writer.file(path, content);
+    });
   }
 }

@@ -21,7 +21,8 @@ function kindOf(mode: string): TreeEntry['kind'] {
   return mode === '120000' ? 'link' : 'file';
 }
 
-function parseEntry(line: string): TreeEntry | undefined {
+/** Parses one line of `ls-tree -l`. */
+export function parseEntry(line: string): TreeEntry | undefined {
   const [, mode, oid, size, path] = /^(\d+) \w+ ([0-9a-f]+) +(\d+|-)\t(.*)$/s.exec(line) ?? [];
   if (mode === undefined || oid === undefined || path === undefined) return undefined;
   return { path, kind: kindOf(mode), oid, size: Number(size) || 0 };
@@ -48,6 +49,12 @@ export async function listTree(
     .split('\0')
     .map(parseEntry)
     .filter((entry) => entry !== undefined);
+  checkSize(shown, entries, limits);
+  return entries;
+}
+
+/** Throws a SourceError if the files exceed the limits. */
+export function checkSize(shown: string, entries: readonly TreeEntry[], limits: SourceLimits): void {
   const bytes = entries.reduce((sum, { size }) => sum + size, 0);
   if (entries.length > limits.files || bytes > limits.bytes) {
     throw new SourceError(
@@ -55,7 +62,6 @@ export async function listTree(
       'terminal',
     );
   }
-  return entries;
 }
 
 interface BlobSelection {
@@ -73,7 +79,6 @@ export async function readBlobs(
   { repository, entries, limits }: BlobSelection,
   take: (entry: TreeEntry, content: AsyncIterable<Uint8Array>) => Promise<void>,
 ): Promise<void> {
-  if (entries.length === 0) return;
   const pipe = new PassThrough();
   const reading = (async () => {
     const reader = new ChunkReader(pipe);

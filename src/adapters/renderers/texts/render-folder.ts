@@ -6,7 +6,7 @@ import { type RenderedObject, SourceError } from '../../../ports/renderer.ts';
 import type { ParseManifests } from '../../../ports/source-tools.ts';
 import { type NamedText, renderTexts } from './render-texts.ts';
 
-const MANIFEST = /\.(ya?ml|json)$/;
+export const MANIFEST = /\.(ya?ml|json)$/;
 
 async function isFile(path: string): Promise<boolean> {
   return stat(path).then(

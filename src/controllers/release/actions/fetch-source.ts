@@ -1,3 +1,4 @@
+import { HOUR } from '../../../core/object/time-units.ts';
 import { progressing, retryDelay, syncTimings } from '../../../core/release/attempt/index.ts';
 import { serverOf } from '../../../core/source/source-kinds.ts';
 import { SourceError } from '../../../ports/renderer.ts';
@@ -7,12 +8,15 @@ import { inputsDigest } from '../source/inputs-digest.ts';
 import { readSource } from '../source/read-source.ts';
 import { AGAIN, type StepResult, wait } from '../step-result.ts';
 
+/** Interval (ms) at which a Release reads its source although the poll has found no change. */
+const RESYNC_INTERVAL = HOUR;
+
 /** Fetches the source if the limiter has a free slot. The files remain available for the rest of the reconcile. */
 export async function fetchSource(context: ReconcileContext): Promise<StepResult> {
   const { services, release } = context;
   const server = serverOf(release.spec.source);
   if (server === undefined) return readNow(context);
-  const freeSlot = services.fetches.tryAcquire(context.key, server);
+  const freeSlot = await services.fetches.acquire(context.key, server);
   if (freeSlot === undefined) return waitForSlot(context, server);
   try {
     return await readNow(context);
@@ -43,16 +47,24 @@ async function waitForSlot(context: ReconcileContext, server: string): Promise<S
 async function readNow(context: ReconcileContext): Promise<StepResult> {
   const { services, release, cache } = context;
   const { generation } = release.metadata;
+  const { invalidations } = cache;
+  context.polledRevision = undefined;
   try {
     const content = await readSource(context);
     context.setContent(content);
-    const nextAt = services.clock.now() + syncTimings(release).interval;
+    const { interval } = syncTimings(release);
+    // If a tag has moved between the poll and the fetch, the poll wouldn't notice it moving back.
+    const isPolled = context.polledRevision === content.revision;
+    const nextAt = services.clock.now() + (isPolled ? Math.max(interval, RESYNC_INTERVAL) : interval);
     const facts = { kind: 'read', inputs: inputsDigest(context, content), nextAt } as const;
     cache.source = { generation, facts, failures: 0 };
   } catch (error) {
     if (!(error instanceof SourceError)) throw error;
     noteSourceFailure(context, 'SourceFailed', error);
   }
+  // The poll must not go on with the credentials of a deleted Secret.
+  if (context.polledRevision === undefined) services.poller.unsubscribe(context.key);
+  if (cache.invalidations !== invalidations) cache.invalidateSource();
   return AGAIN;
 }
 

@@ -27,7 +27,7 @@ export async function renderSource(context: ReconcileContext, inputs: string): P
     cache.invalidateSource();
     return AGAIN;
   }
-  if (content !== undefined && !needsProcess(content)) return renderNow(context, content, inputs);
+  if (content !== undefined && !(await needsProcess(context, content))) return renderNow(context, content, inputs);
   // Run discovery first, so that an unreachable cluster doesn't occupy a slot.
   await (await context.target()).cluster.discovery.all();
   const freeSlot = services.renders.tryAcquire(context.key);
@@ -39,7 +39,8 @@ export async function renderSource(context: ReconcileContext, inputs: string): P
   }
 }
 
-function needsProcess(content: SourceContent): boolean {
+async function needsProcess(context: ReconcileContext, content: SourceContent): Promise<boolean> {
+  if (content.kind === 'folder') return !(await context.services.renderer.isSmall(await requestOf(context, content)));
   return content.kind !== 'objects' && !(content.kind === 'texts' && areSmall(content.files));
 }
 
@@ -77,7 +78,8 @@ async function renderNow(context: ReconcileContext, content: SourceContent, inpu
     cache.setRender(render);
   } catch (error) {
     if (!(error instanceof SourceError)) throw error;
-    noteSourceFailure(context, 'RenderFailed', error);
+    // A source that has changed during the render is read again at once.
+    if (cache.source !== undefined) noteSourceFailure(context, 'RenderFailed', error);
   }
   return AGAIN;
 }

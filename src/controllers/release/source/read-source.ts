@@ -7,6 +7,7 @@ import { isNotFound } from '../../../ports/errors.ts';
 import { type Artifact, type RemoteSource, SourceError } from '../../../ports/renderer.ts';
 import type { ReconcileContext } from '../reconcile-context.ts';
 import { credentialsOf } from './credentials.ts';
+import { fetchPolled } from './fetch-polled.ts';
 import type { SourceContent } from './source-content.ts';
 
 /**
@@ -139,11 +140,7 @@ async function fetchArtifact(
     secret === undefined
       ? undefined
       : await readReferenced(context, { kind: 'Secret', name: secret, where: 'secretRef of the source' });
-  return context.services.fetcher.fetch(
-    source,
-    object === undefined ? {} : credentialsOf(object),
-    context.sourceSignal,
-  );
+  return fetchPolled(context, source, object === undefined ? {} : credentialsOf(object));
 }
 
 type ReferencedKind = 'ConfigMap' | 'Secret';
