@@ -65,7 +65,9 @@ export async function holdTerm(
 /** Renews the lease until the signal aborts. A lost lease isn't reacquired, because the work is already cancelled. */
 async function renew(options: TermOptions, finished: AbortSignal): Promise<void> {
   const { clock, lease, times } = options;
-  while ((await pause(clock, times.retryPeriod, finished)) && lease.held) await tryAcquireOrRenew(options, finished);
+  // All leases of a process are renewed at the same instants, because waking up costs more CPU than a request.
+  const delay = (): number => times.retryPeriod - (clock.now() % times.retryPeriod);
+  while ((await pause(clock, delay(), finished)) && lease.held) await tryAcquireOrRenew(options, finished);
 }
 
 async function untilLost({ clock, lease }: TermOptions, finished: AbortSignal, lose: () => void): Promise<void> {

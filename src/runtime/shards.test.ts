@@ -206,6 +206,19 @@ describe('shards', () => {
     expect(sizes(a, b)).toEqual([1, 0]);
   });
 
+  it('are renewed at the same instants, whatever the latency of each request', async () => {
+    const { clock, cluster, replica } = start(4);
+    cluster.responseFault = () => clock.sleep(Math.ceil(clock.random() * 300));
+    replica('a');
+    await clock.advance(5000);
+    const instants = new Set<number>();
+    cluster.fault = ({ verb }) => {
+      if (verb === 'update') instants.add(clock.now());
+    };
+    await clock.advance(6000);
+    expect(instants.size).toBe(3);
+  });
+
   it('stay with their holder when a standby replica stops', async () => {
     const { clock, replica } = start(1);
     const a = replica('a');
