@@ -236,8 +236,12 @@ spec:
                     spec:
                       type: object
                       x-kubernetes-validations:
-                        - rule: '!has(self.kustomize) || has(self.source.git) || has(self.source.oci)'
-                          message: kustomize requires a git or oci source
+                        - rule: >-
+                            !has(self.kustomize) || has(self.source.git) || has(self.source.oci) ||
+                            has(self.source.helm)
+                          message: kustomize requires a git, oci or helm source
+                        - rule: '!has(self.kustomize) || !has(self.kustomize.path) || !has(self.source.helm)'
+                          message: kustomize.path does not apply to a helm source; remove it
                       properties:
                         source:
                           description: Source of the objects. Set exactly one field.
@@ -460,11 +464,79 @@ spec:
                                   type: string
                                   maxLength: 1024
                                 values:
-                                  description: Helm values. They override those of valuesFrom.
+                                  description: Helm values. They override those of valueFiles and valuesFrom.
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
+                                valueFiles:
+                                  description: >-
+                                    Files with Helm values: `values-prod.yaml` or `../prod.yaml` relative to the chart,
+                                    `/envs/prod.yaml` from the root of its Git repository, or `$values/prod.yaml` in
+                                    valuesRepo. Later files override earlier ones.
+                                  type: array
+                                  maxItems: 32
+                                  items:
+                                    description: Path of a YAML file.
+                                    type: string
+                                    maxLength: 1024
+                                    minLength: 1
+                                  x-kubernetes-list-type: atomic
+                                valuesRepo:
+                                  description: A Git repository that holds the valueFiles that start with `$values/`.
+                                  type: object
+                                  properties:
+                                    url:
+                                      description: URL of the repository (https:// or ssh://).
+                                      type: string
+                                      maxLength: 2048
+                                      minLength: 1
+                                    ref:
+                                      description: Git reference to check out. Defaults to the head of the default branch.
+                                      type: object
+                                      x-kubernetes-validations:
+                                        - rule: >-
+                                            [has(self.branch), has(self.tag), has(self.semver),
+                                            has(self.commit)].filter(set, set).size() <= 1
+                                          message: set at most one of branch, tag, semver and commit
+                                      properties:
+                                        branch:
+                                          description: Branch whose latest commit is used.
+                                          type: string
+                                          maxLength: 1024
+                                        tag:
+                                          description: Tag to check out.
+                                          type: string
+                                          maxLength: 1024
+                                        semver:
+                                          description: Version range, e.g. `~1.4`. The highest matching tag is used.
+                                          type: string
+                                          maxLength: 1024
+                                        commit:
+                                          description: Commit SHA, 40 or 64 hex digits.
+                                          type: string
+                                          maxLength: 1024
+                                    path:
+                                      description: Directory within the source. Defaults to its root.
+                                      type: string
+                                      maxLength: 1024
+                                    secretRef:
+                                      description: Credentials for the source.
+                                      type: object
+                                      properties:
+                                        name:
+                                          description: A Secret in the namespace of the Release.
+                                          type: string
+                                          maxLength: 1024
+                                      required:
+                                        - name
+                                  required:
+                                    - url
+                                ignoreMissingValueFiles:
+                                  description: Skips valueFiles that do not exist.
+                                  type: boolean
                                 valuesFrom:
-                                  description: References to Helm values. Later entries override earlier ones.
+                                  description: >-
+                                    References to Helm values. They override valueFiles, and later entries override
+                                    earlier ones.
                                   type: array
                                   maxItems: 32
                                   items:
@@ -485,6 +557,13 @@ spec:
                                         type: string
                                         maxLength: 1024
                                         default: values.yaml
+                                      targetPath:
+                                        description: >-
+                                          Sets this one value to the text of the key, e.g. `auth.password` or
+                                          `hosts[0].name`. A backslash escapes a dot.
+                                        type: string
+                                        maxLength: 1024
+                                        minLength: 1
                                       optional:
                                         description: Whether the values may be missing.
                                         type: boolean
@@ -493,11 +572,44 @@ spec:
                                       - kind
                                       - name
                                   x-kubernetes-list-type: atomic
+                                dependencyRepos:
+                                  description: >-
+                                    Credentials for the dependencies of a chart in Git. Public repositories need no
+                                    entry.
+                                  type: array
+                                  maxItems: 16
+                                  items:
+                                    type: object
+                                    properties:
+                                      url:
+                                        description: URL of the repository, as in Chart.yaml.
+                                        type: string
+                                        maxLength: 2048
+                                        minLength: 1
+                                      secretRef:
+                                        description: Credentials for the repository.
+                                        type: object
+                                        properties:
+                                          name:
+                                            description: A Secret in the namespace of the Release.
+                                            type: string
+                                            maxLength: 1024
+                                        required:
+                                          - name
+                                    required:
+                                      - url
+                                      - secretRef
+                                  x-kubernetes-list-type: atomic
+                                skipCrds:
+                                  description: Leaves out the `crds/` directories of the chart and its subcharts.
+                                  type: boolean
                               required:
                                 - chart
                                 - repo
                         kustomize:
-                          description: Overrides applied to a git or oci source with `kubectl kustomize`.
+                          description: >-
+                            Overrides applied with `kubectl kustomize` to a git or oci source, or to the output of a
+                            chart.
                           type: object
                           properties:
                             path:
@@ -542,6 +654,10 @@ spec:
                                         description: Label selector in kubectl syntax.
                                         type: string
                                         maxLength: 1024
+                                      annotationSelector:
+                                        description: Selector for annotations, in the same syntax.
+                                        type: string
+                                        maxLength: 1024
                                 required:
                                   - patch
                               x-kubernetes-list-type: atomic
@@ -583,6 +699,31 @@ spec:
                               description: Namespace set on all objects.
                               type: string
                               maxLength: 1024
+                        decryption:
+                          description: >-
+                            Decrypts manifests, Kustomize inputs and Helm values. If unset, encrypted files are
+                            rejected.
+                          type: object
+                          properties:
+                            provider:
+                              description: Tool that encrypted the files.
+                              type: string
+                              enum:
+                                - sops
+                              default: sops
+                            secretRef:
+                              description: Secret with age identities, in keys that end in `.agekey`.
+                              type: object
+                              properties:
+                                name:
+                                  description: A Secret in the namespace of the Release.
+                                  type: string
+                                  maxLength: 1024
+                                  minLength: 1
+                              required:
+                                - name
+                          required:
+                            - secretRef
                         target:
                           description: Cluster to deploy to. Defaults to the cluster that the operator runs in.
                           type: object

@@ -14,7 +14,7 @@ const kinds = (all: readonly unknown[]): readonly unknown[] => all.map((object) 
 describe('convoy install', () => {
   it('prints the manifests in apply order', async () => {
     const all = kinds(await objects());
-    expect(all.slice(0, 4)).toEqual(Array.from({ length: 4 }, () => 'CustomResourceDefinition'));
+    expect(all.slice(0, 5)).toEqual(Array.from({ length: 5 }, () => 'CustomResourceDefinition'));
     expect(all.indexOf('Namespace')).toBeLessThan(all.indexOf('ServiceAccount'));
     expect(all.indexOf('ServiceAccount')).toBeLessThan(all.indexOf('Deployment'));
     expect(all.slice(-4)).toEqual(['Deployment', 'PodDisruptionBudget', 'Service', 'APIService']);

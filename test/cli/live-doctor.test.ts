@@ -134,14 +134,14 @@ describe('convoy doctor', () => {
       ruleSet('good', [ready('True', '1 rule compiles')]);
       const { code, out } = await env.run(['doctor']);
       expect(convoyLines(out)).toEqual([
-        'ok       convoy      4 of 4 CRDs are up to date',
+        'ok       convoy      5 of 5 CRDs are up to date',
         'ok       convoy      1 rule set compiles',
       ]);
       expect(code).toBe(0);
     });
 
     it('reports older, newer and missing CRDs, and rule sets that do not compile', async () => {
-      const [release, inventory, local, global] = OWN_KINDS.map((own) => structuredClone({ ...crdOf(own) }));
+      const [release, inventory, local, global, fleet] = OWN_KINDS.map((own) => structuredClone({ ...crdOf(own) }));
       const properties = (definition: unknown, part: string) =>
         (
           definition as never as {
@@ -154,7 +154,7 @@ describe('convoy doctor', () => {
         ).spec.versions[0]?.schema.openAPIV3Schema.properties[part]?.properties ?? {};
       delete properties(release, 'status')['held'];
       properties(inventory, 'spec')['more'] = { type: 'string' };
-      for (const definition of [release, inventory, global]) env.create({ ...definition });
+      for (const definition of [release, inventory, global, fleet]) env.create({ ...definition });
       expect(local).toBeDefined();
       ruleSet('bad', [ready('False', 'bad#0 healthy 1:8: no such field\nstatus.x')]);
       ruleSet('new');
@@ -164,7 +164,7 @@ describe('convoy doctor', () => {
         `problem  convoy      healthrulesets.convoy.kumodo.io CRD is not installed; ${hint}`,
         `problem  convoy      the releases CRD is outdated and lacks status.held; ${hint}`,
         'warning  convoy      the releaseinventories CRD is newer than this CLI and adds spec.more; upgrade convoy',
-        'ok       convoy      1 of 3 CRDs are up to date',
+        'ok       convoy      2 of 4 CRDs are up to date',
         'problem  convoy      the rule set bad: bad#0 healthy 1:8: no such field; run `kubectl describe` on it for details',
         'warning  convoy      1 rule set not reconciled yet; check that the operator is running: kubectl get pods -A -l app.kubernetes.io/name=convoy',
       ]);
@@ -207,7 +207,7 @@ describe('convoy doctor', () => {
       for (const own of OWN_KINDS) env.create({ ...crdOf(own) });
       const { code, out } = await env.run(['doctor']);
       expect(convoyLines(out)).toEqual([
-        'ok       convoy      4 of 4 CRDs are up to date',
+        'ok       convoy      5 of 5 CRDs are up to date',
         'warning  convoy      no rule sets found, so no Release is assessed; run `convoy install --only rules | kubectl apply --server-side -f -`',
       ]);
       expect(code).toBe(0);

@@ -20,7 +20,7 @@ const MAIN = join(import.meta.dirname, '..', '..', 'src', 'apps', 'cli.ts');
 const TOOLS = join(import.meta.dirname, '..', '..', '.cache', 'bin');
 const RBAC = 'rbac.authorization.k8s.io';
 /** Kinds that a tenant of these tests may write. */
-const OWN_KINDS = ['releases', 'releaseinventories', 'healthrulesets'];
+const OWN_KINDS = ['releases', 'releaseinventories', 'healthrulesets', 'fleets'];
 
 export interface InstallOptions {
   /** Flags of `convoy install`. */

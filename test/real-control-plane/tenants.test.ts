@@ -1,6 +1,7 @@
 import { networkInterfaces } from 'node:os';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { API_VERSION, INVENTORIES, RELEASES } from '../../src/core/api/index.ts';
+import { listOf, variable } from '../../src/controllers/fleet/fleet-harness.fixture.ts';
+import { API_VERSION, FLEETS, INVENTORIES, RELEASES } from '../../src/core/api/index.ts';
 import { asList, asMap, asString, field, type JsonMap } from '../../src/core/object/fields.ts';
 import { SECRETS } from '../../src/core/object/resource-types.ts';
 import type { Cluster } from '../../src/ports/cluster.ts';
@@ -135,6 +136,60 @@ describe('a tenant who may only write Releases', () => {
         (one) => field(one, 'type') === 'Ready' && field(one, 'status') === 'True',
       ),
     );
+  });
+});
+
+describe("a tenant's Fleet", () => {
+  const pathOf = (name: string) => ({ type: FLEETS, namespace: 'mallory', name });
+  const create = (name: string, spec: JsonMap) =>
+    mallory.create(pathOf(name), { apiVersion: API_VERSION, kind: 'Fleet', metadata: { name }, spec });
+  const statusOf = async (name: string) => JSON.stringify(at(await mallory.get(pathOf(name)), 'status') ?? {});
+  const expectStatus = (name: string, text: string) =>
+    expect.poll(() => statusOf(name), { timeout: 50_000 }).toContain(text);
+  const template = (name: string, spec: JsonMap = {}) => ({
+    metadata: { name },
+    spec: { source: { inline: { objects: [configMap(name)] } }, ...spec },
+  });
+
+  it('creates, updates and prunes Releases, which have no more permissions than others', async () => {
+    await create('envs', {
+      ...listOf('mallory', 'victim'),
+      template: template(`to-${variable('env')}`, { target: { namespace: variable('env') }, healthAssessment: {} }),
+      waves: [{ name: 'all', selector: {}, soak: '1s' }],
+      prune: { delay: '1s' },
+    });
+    await expectStatus('envs', 'ServiceAccount mallory/deployer cannot');
+    await mallory.patch(pathOf('envs'), 'merge', {
+      spec: { ...listOf('mallory'), template: { spec: { historyLimit: 3 } } },
+    });
+    await expectStatus('envs', '"1 of 1 Release ready"');
+    const releases = await mallory.list(
+      { type: RELEASES, namespace: 'mallory' },
+      { labelSelector: 'convoy.kumodo.io/fleet=envs' },
+    );
+    expect(releases.items).toMatchObject([{ metadata: { name: 'to-mallory' }, spec: { historyLimit: 3 } }]);
+  });
+
+  it('cannot create Releases in another namespace', async () => {
+    const spec = { ...listOf('a'), template: { ...template('a'), metadata: { name: 'a', namespace: 'victim' } } };
+    await expect(create('elsewhere', spec)).rejects.toThrow('unknown field "spec.template.metadata.namespace"');
+  });
+
+  it('selects only Secrets of its namespace', async () => {
+    const labels = { cluster: 'true' };
+    await create('clusters', {
+      generators: [{ clusters: { selector: { matchLabels: labels } } }],
+      template: template(variable('cluster.name')),
+    });
+    await expectStatus('clusters', 'GeneratorEmpty');
+    for (const namespace of ['victim', 'mallory']) {
+      await convoy.apply(
+        [{ apiVersion: 'v1', kind: 'Secret', metadata: { name: `of-${namespace}`, labels } }],
+        namespace,
+      );
+    }
+    await expectStatus('clusters', 'of-mallory');
+    expect(await statusOf('clusters')).not.toContain('of-victim');
   });
 });
 

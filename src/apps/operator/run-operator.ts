@@ -13,6 +13,7 @@ import { OWNS_ALL, ShardOwnership } from '../../runtime/ownership.ts';
 import { pause } from '../../runtime/pause.ts';
 import { Shards } from '../../runtime/shards.ts';
 import { instrumentCluster } from './instrument-cluster.ts';
+import { fleets } from './modules/fleets.ts';
 import { recovery, recoveryWithReleases } from './modules/recovery.ts';
 import { releaseApi } from './modules/release-api.ts';
 import { releaseHealth } from './modules/release-health.ts';
@@ -29,6 +30,7 @@ const MODULES: readonly OperatorModule[] = [
   releaseHealth,
   ruleSets,
   releases,
+  fleets,
   services,
   recovery,
   recoveryWithReleases,

@@ -8,6 +8,8 @@ import { Informer, type InformerOptions } from '../../runtime/informer.ts';
 /** A kind to cache across all namespaces. Modules that use the same constant share an informer. */
 export interface CachedKind extends Pick<InformerOptions, 'indexes' | 'transform' | 'fieldSelector' | 'labelSelector'> {
   readonly type: ResourcePath['type'];
+  /** Whether the operator is ready without it, as after an upgrade of the image before the CRDs and roles. */
+  readonly optional?: boolean;
 }
 
 /** Returns the error's message, or an install hint if one of convoy's CRDs is missing. */
@@ -19,6 +21,7 @@ function reasonOf(error: Error, { group }: ResourcePath['type']): string {
 interface SharedInformer {
   readonly name: string;
   readonly informer: Informer;
+  readonly optional: boolean;
   /** Resolves when a read fails. */
   readonly failed: Promise<void>;
 }
@@ -43,9 +46,9 @@ export class SharedInformers {
     return [...this.#informers.values()].map(({ informer }) => informer);
   }
 
-  /** The caches that have not synced yet, with reasons; undefined once all have. */
+  /** The required caches that have not synced yet, with reasons; undefined once all have. */
   get problem(): string | undefined {
-    const missing = [...this.#informers.values()].filter(({ informer }) => !informer.hasSynced);
+    const missing = [...this.#informers.values()].filter(({ informer, optional }) => !optional && !informer.hasSynced);
     if (missing.length === 0) return undefined;
     return missing.map(({ name, informer }) => `${name}: ${informer.problem?.message ?? 'not listed yet'}`).join('; ');
   }
@@ -62,7 +65,7 @@ export class SharedInformers {
   of(name: string, kind: CachedKind): Informer {
     const known = this.#informers.get(kind);
     if (known !== undefined) return known.informer;
-    const { type, ...options } = kind;
+    const { type, optional = false, ...options } = kind;
     const { promise: failed, resolve: fail } = Promise.withResolvers<void>();
     const log = this.#errorLog(type);
     const onError = (error: Error): void => {
@@ -72,7 +75,7 @@ export class SharedInformers {
     };
     const path = { type, namespace: '' };
     const informer = new Informer({ cluster: this.#cluster, clock: this.#clock, path, onError, ...options });
-    this.#informers.set(kind, { name, informer, failed });
+    this.#informers.set(kind, { name, informer, optional, failed });
     return informer;
   }
 

@@ -28,6 +28,7 @@ export async function startRecovery(
   operator: OperatorContext,
   config: RecoveryConfig,
   releases: Informer | undefined,
+  fleets?: Informer,
 ): Promise<ModuleRunnables> {
   const { clock, log, cluster, telemetry } = operator;
   const { settings, ownNamespace } = config;
@@ -69,7 +70,7 @@ export async function startRecovery(
     isStoreDurable: isDurable,
     isUnauthenticated: settings.http.main.anonymous === 'anybody',
   });
-  const onPush = releases && pushHandler(cluster, releases);
+  const onPush = releases && pushHandler(cluster, releases, fleets);
   const server = await serveRecoveryApi({
     ...shared,
     api: engine,

@@ -41,6 +41,10 @@ const RELEASE: readonly PolicyRule[] = [
   rule(GROUP, 'releases', ['patch', 'update']),
   rule(GROUP, 'releases/status releases/finalizers', ['patch', 'update']),
   rule(GROUP, 'releaseinventories', ['create', 'patch', 'update', 'delete']),
+  rule(GROUP, 'fleets', [...READ, 'patch']),
+  rule(GROUP, 'fleets/status', ['patch']),
+  // For the Releases of Fleets.
+  rule(GROUP, 'releases', ['create', 'delete']),
   // To detect that convoy is being uninstalled.
   rule('apiextensions.k8s.io', 'customresourcedefinitions', ['get'], OWN_CRDS),
 ];
@@ -159,7 +163,7 @@ function impersonation(serviceAccounts: readonly string[]): PolicyRule {
 }
 
 function userFacingRoles(): readonly KubernetesObject[] {
-  const own = 'releases releaseinventories healthrulesets';
+  const own = 'releases releaseinventories healthrulesets fleets';
   const aggregateTo = (name: string) => ({ [`rbac.authorization.k8s.io/aggregate-to-${name}`]: 'true' });
   return [
     clusterRole(
@@ -170,7 +174,7 @@ function userFacingRoles(): readonly KubernetesObject[] {
     clusterRole(
       'convoy-edit',
       [
-        rule(GROUP, 'releases healthrulesets', ['create', 'update', 'patch', 'delete', 'deletecollection']),
+        rule(GROUP, 'releases healthrulesets fleets', ['create', 'update', 'patch', 'delete', 'deletecollection']),
         rule(SUBRESOURCES_GROUP, 'releases/sync', ['create']),
         // A diff reads as the Release's ServiceAccount, which may see more than a viewer of the namespace.
         rule(SUBRESOURCES_GROUP, 'releases/diff', ['get']),

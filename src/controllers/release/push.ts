@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
-import { RELEASES, readRelease } from '../../core/api/index.ts';
+import { FLEETS, RELEASES, readFleet, readRelease } from '../../core/api/index.ts';
+import { isFleetAffectedBy } from '../../core/fleet/push.ts';
 import type { KubernetesObject } from '../../core/object/kubernetes-object.ts';
 import { readMetadata } from '../../core/object/metadata.ts';
 import { SECOND } from '../../core/object/time-units.ts';
@@ -17,22 +18,24 @@ const CACHE_SYNC_TIMEOUT = 5 * SECOND;
 export type OnPush = (push: Push, mayTouch: (namespace: string) => boolean) => Promise<number>;
 
 /**
- * Returns a handler that triggers a fetch for the Releases of a pushed repository, as if their interval had elapsed.
- * The request is an annotation, so it reaches the replica that owns the Release.
+ * Returns a handler that triggers a fetch for the Releases and Fleets of a pushed repository, as if their interval had
+ * elapsed. The request is an annotation, so it reaches the replica that owns the Release.
  */
-export function pushHandler(cluster: Pick<Cluster, 'patch'>, releases: Informer): OnPush {
+export function pushHandler(cluster: Pick<Cluster, 'patch'>, releases: Informer, fleets?: Informer): OnPush {
   return async (push, mayTouch) => {
     if (!(await releases.synced(AbortSignal.timeout(CACHE_SYNC_TIMEOUT)))) {
       throw new TransportError('timeout', 'the cache of Releases has not synced yet');
     }
     const patch = { metadata: { annotations: { [FETCH_REQUESTED]: randomUUID() } } };
-    const patches = releases.store
-      .list()
-      .filter((object) => shouldFetch(object, push))
-      .map(readMetadata)
+    const affected = [
+      { type: RELEASES, objects: releases.store.list().filter((object) => shouldFetch(object, push)) },
+      { type: FLEETS, objects: fleets?.store.list().filter((object) => shouldGenerate(object, push)) ?? [] },
+    ];
+    const patches = affected
+      .flatMap(({ type, objects }) => objects.map((object) => ({ type, ...readMetadata(object) })))
       .filter(({ namespace }) => mayTouch(namespace))
-      .map(({ namespace, name }) =>
-        ifExists(cluster.patch({ type: RELEASES, namespace, name }, 'merge', patch, { fieldManager: 'convoy-sync' })),
+      .map(({ type, namespace, name }) =>
+        ifExists(cluster.patch({ type, namespace, name }, 'merge', patch, { fieldManager: 'convoy-sync' })),
       );
     return (await Promise.all(patches)).filter((patched) => patched !== undefined).length;
   };
@@ -44,4 +47,9 @@ function shouldFetch(object: KubernetesObject, push: Push): boolean {
   const { spec, metadata } = read.value;
   const source = gitSourceOf(spec);
   return source !== undefined && !spec.suspend && metadata.deletionTimestamp === '' && isAffectedBy(source, push);
+}
+
+function shouldGenerate(object: KubernetesObject, push: Push): boolean {
+  const read = readFleet(object);
+  return 'value' in read && isFleetAffectedBy(read.value.spec, push);
 }

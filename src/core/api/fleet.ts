@@ -92,6 +92,20 @@ const wave = object({
   soak: duration('Time that a Release must stay healthy before the rollout moves on.', '10s', '1s'),
 });
 
+export const fleetTemplate = object(
+  {
+    metadata: object({
+      name: text('Name of each Release. It is created in the namespace of the Fleet.', {
+        maxLength: TEMPLATE_TEXT_LENGTH,
+      }),
+      labels: optional(stringMap('Labels of each Release.', { maxProperties: 64 })),
+      annotations: optional(stringMap('Annotations of each Release.', { maxProperties: 64 })),
+    }),
+    spec: templateSpec,
+  },
+  `The Release to generate. \`\${{ NAME }}\` in a string value is replaced with the variable.`,
+);
+
 export const fleetSpec = object(
   {
     generators: list(
@@ -100,19 +114,7 @@ export const fleetSpec = object(
       { maxItems: 16 },
     ),
     defaults: optional(anyMap('Values of the variables that a generator does not set, by name.')),
-    template: object(
-      {
-        metadata: object({
-          name: text('Name of each Release. It is created in the namespace of the Fleet.', {
-            maxLength: TEMPLATE_TEXT_LENGTH,
-          }),
-          labels: optional(stringMap('Labels of each Release.', { maxProperties: 64 })),
-          annotations: optional(stringMap('Annotations of each Release.', { maxProperties: 64 })),
-        }),
-        spec: templateSpec,
-      },
-      `The Release to generate. \`\${{ NAME }}\` in a string value is replaced with the variable.`,
-    ),
+    template: fleetTemplate,
     waves: optional(
       list(
         wave,

@@ -1,12 +1,14 @@
 import { RELEASE_INDEXES } from '../../../controllers/release/index.ts';
-import { GLOBAL_HEALTH_RULE_SETS, HEALTH_RULE_SETS, INVENTORIES, RELEASES } from '../../../core/api/index.ts';
+import { FLEETS, GLOBAL_HEALTH_RULE_SETS, HEALTH_RULE_SETS, INVENTORIES, RELEASES } from '../../../core/api/index.ts';
 import type { KubernetesObject } from '../../../core/object/kubernetes-object.ts';
 import { CONFIG_MAPS, SECRETS } from '../../../core/object/resource-types.ts';
 import { INVENTORY_INDEXES } from '../../../core/release/inventory/inventory-index.ts';
+import { USABLE_SECRETS } from '../../../core/source/source-secrets.ts';
 import type { CachedKind } from '../shared-informers.ts';
 
 export const RELEASE: CachedKind = { type: RELEASES, indexes: RELEASE_INDEXES };
 export const INVENTORY: CachedKind = { type: INVENTORIES, indexes: INVENTORY_INDEXES };
+export const FLEET: CachedKind = { type: FLEETS, optional: true };
 export const GLOBAL_RULE_SET: CachedKind = { type: GLOBAL_HEALTH_RULE_SETS };
 export const LOCAL_RULE_SET: CachedKind = { type: HEALTH_RULE_SETS };
 
@@ -20,11 +22,8 @@ export const CONFIG_MAP: CachedKind = {
   transform: metadataOnly,
 };
 
-/** Secret types that are never a source: stored renders, Helm releases and tokens. */
-const IGNORED_SECRET_TYPES = ['convoy.kumodo.io/render', 'helm.sh/release.v1', 'kubernetes.io/service-account-token'];
-
 export const SECRET: CachedKind = {
   type: SECRETS,
   transform: metadataOnly,
-  fieldSelector: IGNORED_SECRET_TYPES.map((type) => `type!=${type}`).join(','),
+  fieldSelector: USABLE_SECRETS,
 };

@@ -1,3 +1,4 @@
+import { credentialsOf } from '../../../clusters/source-credentials.ts';
 import { asMap, asString, field, type JsonMap } from '../../../core/object/fields.ts';
 import type { KubernetesObject } from '../../../core/object/kubernetes-object.ts';
 import { CONFIG_MAPS, SECRETS } from '../../../core/object/resource-types.ts';
@@ -6,7 +7,6 @@ import { SOURCE_KIND_NAMES, type SourceSpecs, sourceInfo } from '../../../core/s
 import { isNotFound } from '../../../ports/errors.ts';
 import { type Artifact, type RemoteSource, SourceError } from '../../../ports/renderer.ts';
 import type { ReconcileContext } from '../reconcile-context.ts';
-import { credentialsOf } from './credentials.ts';
 import { fetchPolled } from './fetch-polled.ts';
 import type { SourceContent } from './source-content.ts';
 

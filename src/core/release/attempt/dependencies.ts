@@ -47,7 +47,7 @@ export function checkDependencies(release: Release, { find, crossNamespace }: De
 }
 
 /** Returns why a dependency isn't ready, or undefined if its latest render is applied and, if assessed, healthy. */
-function whyNotReady(release: Release | undefined): string | undefined {
+export function whyNotReady(release: Release | undefined): string | undefined {
   if (release === undefined) return 'does not exist';
   const { metadata, spec, status } = release;
   if (metadata.deletionTimestamp !== '') return 'is being deleted';

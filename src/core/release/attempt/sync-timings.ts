@@ -4,7 +4,7 @@ import { asTime } from '../../object/fields.ts';
 import type { Attempt } from './state.ts';
 
 /** Parses a duration to ms. The fallback covers invalid values that were stored before the CRD validated them. */
-function millisecondsOf(duration: string, fallback: number): number {
+export function millisecondsOf(duration: string, fallback: number): number {
   const parsed = parseDeadline(duration);
   return typeof parsed === 'number' ? parsed : fallback;
 }

@@ -1,6 +1,6 @@
-import { field } from '../../../core/object/fields.ts';
-import type { KubernetesObject } from '../../../core/object/kubernetes-object.ts';
-import type { SourceCredentials } from '../../../ports/renderer.ts';
+import { field } from '../core/object/fields.ts';
+import type { KubernetesObject } from '../core/object/kubernetes-object.ts';
+import type { SourceCredentials } from '../ports/renderer.ts';
 
 /**
  * Secret keys used by Flux and by the built-in Secret types (basic-auth, ssh-auth, dockerconfigjson, tls). The first

@@ -1,0 +1,83 @@
+import type { Fleet } from '../../core/api/index.ts';
+import { FleetError } from '../../core/fleet/fleet-error.ts';
+import type { Generated } from '../../core/fleet/member.ts';
+import { matchesSelector } from '../../core/object/label-selector.ts';
+import { type ResourceMetadata, readMetadata } from '../../core/object/metadata.ts';
+import { MINUTE, SECOND } from '../../core/object/time-units.ts';
+import { millisecondsOf } from '../../core/release/attempt/sync-timings.ts';
+import { FETCH_REQUESTED } from '../../core/release/names.ts';
+import type { Clock } from '../../ports/clock.ts';
+import { mapInSlices } from '../../runtime/in-slices.ts';
+import type { ObjectReader } from '../../runtime/indexer.ts';
+import type { FleetSourcesOptions } from './fleet-sources.ts';
+import { generate } from './generate.ts';
+
+/** Delay (ms) before a failed generator or a rejected write is retried. */
+export const RETRY_DELAY = 30 * SECOND;
+
+export interface GenerationOptions extends Pick<FleetSourcesOptions, 'cluster' | 'fetcher'> {
+  readonly clock: Clock;
+  /** Only their metadata is read. */
+  readonly secrets: ObjectReader;
+}
+
+interface Generation {
+  /** Identifies the inputs that are in the cluster. */
+  readonly inputs: string;
+  readonly result: Generated | FleetError;
+  /** Time (Unix ms) at which repositories are checked again. */
+  readonly expiresAt: number;
+}
+
+/** Keeps the Releases that each Fleet generates, so that an event of a Release doesn't cause a fetch. */
+export class GenerationCache {
+  readonly #options: GenerationOptions;
+  readonly #generations = new Map<string, Generation>();
+
+  constructor(options: GenerationOptions) {
+    this.#options = options;
+  }
+
+  /** Returns the cached result, or generates again if it has expired or an input has changed. Throws TransportError. */
+  async get(key: string, fleet: Fleet, signal: AbortSignal): Promise<Generation> {
+    const { clock, cluster, fetcher } = this.#options;
+    const { uid, generation, annotations, namespace } = fleet.metadata;
+    const secrets = await this.#selectedSecrets(fleet);
+    const inputs = JSON.stringify([
+      uid,
+      generation,
+      annotations[FETCH_REQUESTED],
+      secrets.map(({ resourceVersion }) => resourceVersion),
+    ]);
+    const known = this.#generations.get(key);
+    if (known?.inputs === inputs && clock.now() < known.expiresAt) return known;
+    const result = await generate(fleet.spec, secrets, { cluster, fetcher, namespace, signal }).catch(
+      (error: unknown) => {
+        if (error instanceof FleetError) return error;
+        throw error;
+      },
+    );
+    const interval = millisecondsOf(fleet.spec.interval, 5 * MINUTE);
+    const next = {
+      inputs,
+      result,
+      expiresAt: clock.now() + (result instanceof FleetError ? Math.min(interval, RETRY_DELAY) : interval),
+    };
+    this.#generations.set(key, next);
+    return next;
+  }
+
+  delete(key: string): void {
+    this.#generations.delete(key);
+  }
+
+  async #selectedSecrets({ metadata, spec }: Fleet): Promise<readonly ResourceMetadata[]> {
+    const selectors = spec.generators.flatMap(({ clusters }) => clusters?.selector ?? []);
+    if (selectors.length === 0) return [];
+    const selected = await mapInSlices(this.#options.secrets.inNamespace(metadata.namespace), (object) => {
+      const secret = readMetadata(object);
+      return selectors.some((selector) => matchesSelector(selector, secret.labels)) ? [secret] : [];
+    });
+    return selected.flat();
+  }
+}
