@@ -1,3 +1,4 @@
+import { BlockList, isIP } from 'node:net';
 import { credentialsError } from './parse-kubeconfig.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;
@@ -6,7 +7,23 @@ function fromEnvironment(environment: Environment, name: string): string {
   return environment[name.toUpperCase()] || environment[name.toLowerCase()] || '';
 }
 
-/** Reports whether NO_PROXY matches the server. An entry is `*`, a host or a parent domain, with an optional port. */
+/** Reports whether the host is an IP address in a range, given as a CIDR or as one address. Doesn't resolve names. */
+function isInRange(host: string, range: string): boolean {
+  const [, network = '', prefix] = /^([^/]+)(?:\/(\d+))?$/.exec(range) ?? [];
+  const version = isIP(network);
+  const bits = version === 6 ? 128 : 32;
+  const length = Number(prefix ?? bits);
+  if (version === 0 || isIP(host) !== version || length > bits) return false;
+  const family = version === 6 ? 'ipv6' : 'ipv4';
+  const list = new BlockList();
+  list.addSubnet(network, length, family);
+  return list.check(host, family);
+}
+
+/**
+ * Reports whether NO_PROXY matches the server. An entry is `*`, a CIDR, or an address, host or parent domain with an
+ * optional port.
+ */
 function isExempt(server: URL, list: string): boolean {
   const host = server.hostname.replace(/^\[|\]$/g, '');
   // Go, and therefore kubectl, never proxies loopback addresses.
@@ -14,11 +31,11 @@ function isExempt(server: URL, list: string): boolean {
   return list.split(',').some((item) => {
     const rule = item.trim().toLowerCase();
     if (rule === '') return false;
-    if (rule === '*') return true;
+    if (rule === '*' || isInRange(host, rule)) return true;
     const [, name = '', port] = /^(.*?)(?::(\d+))?$/.exec(rule) ?? [];
     if (port !== undefined && port !== (server.port || '443')) return false;
     const domain = name.replace(/^\*?\./, '');
-    return host === domain || host.endsWith(`.${domain}`);
+    return host === domain || host.endsWith(`.${domain}`) || isInRange(host, name.replace(/^\[|\]$/g, ''));
   });
 }
 
