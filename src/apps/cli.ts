@@ -48,7 +48,9 @@ async function main(): Promise<number> {
       },
       {
         runSandbox: async (options, ready, print) => (await import('./sandbox.ts')).runSandbox(options, ready, print),
-        connectCluster: async (choice) => (await import('./connect-cluster.ts')).connectByKubeconfig(choice),
+        connectCluster: async (choice, options) =>
+          (await import('./connect-cluster.ts')).connectByKubeconfig(choice, options),
+        kubeconfigContexts: async (choice) => (await import('./connect-cluster.ts')).kubeconfigContexts(choice),
         runOperator: async (options) => (await import('./operator.ts')).runOperator(options),
       },
     );
@@ -63,5 +65,17 @@ async function main(): Promise<number> {
   }
 }
 
+/**
+ * Ends the process. `process.exit` waits for the thread pool, where a DNS lookup or file read that completion has
+ * abandoned may block for minutes. Replacing the process doesn't wait.
+ */
+function exit(code: number): void {
+  const blocked =
+    process.argv[2]?.startsWith('__complete') &&
+    process.getActiveResourcesInfo().some((name) => /^(?:GetAddrInfo|FS)Req/.test(name));
+  if (blocked && process.platform !== 'win32') process.execve?.('/bin/sh', ['sh', '-c', `exit ${code}`], {});
+  process.exit(code);
+}
+
 // No top-level await: the bundle is CommonJS. All output is flushed when main resolves.
-void main().then((code) => process.exit(code));
+void main().then(exit);

@@ -1,6 +1,14 @@
 import { homedir } from 'node:os';
-import { clusterConfigOfSecret, connectCluster, loadClusterConfig, realSystem } from '../adapters/kube/index.ts';
+import {
+  clusterConfigOfSecret,
+  connectCluster,
+  loadClusterConfig,
+  loadContextNames,
+  realSystem,
+  type System,
+} from '../adapters/kube/index.ts';
 import type { ClusterConnection, ConnectCluster, Query, QueryWatch } from '../cli/live/connection.ts';
+import type { ConfigOverrides } from '../cli/options/cluster-flags.ts';
 import type { Cluster } from '../ports/cluster.ts';
 import { Informer } from '../runtime/informer.ts';
 import { listAll } from '../runtime/list-all.ts';
@@ -55,16 +63,31 @@ function interrupted(): AbortSignal {
   return interrupt.signal;
 }
 
+function localSystem(interactive: boolean): System {
+  return realSystem({ environment: process.env, home: homedir(), clock: nodeClock, interactive });
+}
+
+/** Returns the names of the kubeconfig's contexts. */
+export function kubeconfigContexts(choice: ConfigOverrides): Promise<readonly string[]> {
+  return loadContextNames(choice, localSystem(false));
+}
+
 /** Connects to the cluster selected by the kubeconfig and kubectl's flags. */
-export const connectByKubeconfig: ConnectCluster = async (choice): Promise<ClusterConnection> => {
-  const machine = realSystem({
-    environment: process.env,
-    home: homedir(),
-    clock: nodeClock,
-    interactive: process.stdin.isTTY === true,
-  });
+export const connectByKubeconfig: ConnectCluster = async (
+  choice,
+  { timeout, quiet = false } = {},
+): Promise<ClusterConnection> => {
+  const system = localSystem(!quiet && process.stdin.isTTY === true);
+  const closed = new AbortController();
+  const machine: System = {
+    ...system,
+    // An exec plugin must not outlive the connection.
+    runProgram: (call) => system.runProgram({ ...call, signal: AbortSignal.any([call.signal, closed.signal]) }),
+  };
   const config = await loadClusterConfig(choice, machine);
-  const onWarning = (text: string): void => void process.stderr.write(`Warning: ${text}\n`);
+  const onWarning = (text: string): void => {
+    if (!quiet) process.stderr.write(`Warning: ${text}\n`);
+  };
   let skew: number | undefined;
   const cluster = connectCluster({
     config,
@@ -73,6 +96,7 @@ export const connectByKubeconfig: ConnectCluster = async (choice): Promise<Clust
     },
     clock: nodeClock,
     onWarning,
+    timeout,
   });
   return {
     cluster,
@@ -85,10 +109,14 @@ export const connectByKubeconfig: ConnectCluster = async (choice): Promise<Clust
         config: await clusterConfigOfSecret(kubeconfig, where, {}, machine),
         clock: nodeClock,
         onWarning,
+        timeout,
       }),
-    watch: (query, changed, signal, timeout) => watchQuery(cluster, query, { changed, signal, timeout }),
+    watch: (query, changed, signal, ms = timeout) => watchQuery(cluster, query, { changed, signal, timeout: ms }),
     clockSkew: () => skew,
     interrupted,
-    close: () => cluster.close(),
+    close: () => {
+      closed.abort();
+      return cluster.close();
+    },
   };
 };

@@ -2,12 +2,14 @@ import type { Command } from 'commander';
 import type { CliIo } from './io.ts';
 import type { ConnectCluster } from './live/connection.ts';
 import type { RunOperator } from './operator.ts';
+import type { ConfigOverrides } from './options/cluster-flags.ts';
 import type { RunSandbox } from './sandbox.ts';
 
 /** Operations that need adapters. `src/apps` implements them and loads each on first use. */
 export interface CliDependencies {
   readonly runSandbox: RunSandbox;
   readonly connectCluster: ConnectCluster;
+  readonly kubeconfigContexts: (choice: ConfigOverrides) => Promise<readonly string[]>;
   readonly runOperator: RunOperator;
 }
 

@@ -2,7 +2,6 @@ import { Command, CommanderError } from 'commander';
 import { ConvoyError, terminalSafe } from '../core/errors/index.ts';
 import type { CliDependencies, CommandContext } from './command-context.ts';
 import { COMMANDS } from './commands/index.ts';
-import type { ObjectNames } from './completion/complete.ts';
 import { EXIT } from './exit-code.ts';
 import type { CliIo } from './io.ts';
 
@@ -110,11 +109,7 @@ export async function runCli(rawIo: CliIo, dependencies: CliDependencies): Promi
   const [first, ...rest] = io.args;
   if (first === '__complete' || first === '__completeNoDesc') {
     const { complete } = await import('./completion/complete.ts');
-    const names: ObjectNames = async (kind, flags) =>
-      kind === 'app'
-        ? (await import('./commands/recovery/run-list.ts')).appNames(flags, context)
-        : (await import('./completion/object-names.ts')).objectNames(kind, flags, context.connectCluster);
-    await io.out(await complete(program, rest, first === '__complete', names));
+    await io.out(await complete(program, rest, first === '__complete', context));
     return EXIT.ok;
   }
   const args = helpAsFlag(program, splitShortFlags(io.args));

@@ -1,4 +1,6 @@
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { nodeClock } from '../../src/apps/node-clock.ts';
+import { FakeClock } from '../../src/testing/fake-clock.ts';
 import { deployment, type LiveHarness, liveHarness } from './live-harness.ts';
 import { run } from './memory-io.ts';
 
@@ -148,6 +150,28 @@ describe('cluster errors', () => {
     );
     expect(code).toBe(3);
   });
+
+  it.each(['0', '0s'])(
+    '--request-timeout %s waits for responses that take an hour, also in discovery',
+    async (zero) => {
+      const clock = new FakeClock();
+      const { sleep } = nodeClock;
+      // Only request deadlines use the fake clock: the limit for connecting still applies.
+      const spy = vi
+        .spyOn(nodeClock, 'sleep')
+        .mockImplementation((ms, signal) => (ms > 10_000 ? clock.sleep(ms, signal) : sleep(ms, signal)));
+      onTestFinished(() => {
+        spy.mockRestore();
+        env.sandbox.setFault(() => undefined);
+      });
+      env.sandbox.setFault(() => void clock.advance(3_600_000));
+      expect(await env.run(['health', 'deploy/web', '--request-timeout', zero])).toMatchObject({ code: 0, err: '' });
+      expect(await env.run(['health', 'deploy/web'])).toMatchObject({
+        code: 3,
+        err: expect.stringContaining('within 60 s'),
+      });
+    },
+  );
 
   it('denied access exits with 3 and never becomes a verdict', async () => {
     env.sandbox.setFault(({ path }) =>

@@ -1,3 +1,4 @@
+import type { CliDependencies } from '../../src/cli/command-context.ts';
 import type { CliIo } from '../../src/cli/io.ts';
 import type { ConnectCluster } from '../../src/cli/live/connection.ts';
 import type { RunOperator } from '../../src/cli/operator.ts';
@@ -19,6 +20,7 @@ export interface RunOptions {
   readonly isTerminal?: boolean;
   readonly runSandbox?: RunSandbox;
   readonly connectCluster?: ConnectCluster;
+  readonly kubeconfigContexts?: CliDependencies['kubeconfigContexts'];
   readonly runOperator?: RunOperator;
   /** The CLI's clock. Default: fixed at `NOW`. */
   readonly now?: () => number;
@@ -76,6 +78,7 @@ export async function run(args: readonly string[], options: RunOptions = {}): Pr
   const code = await runCli(io, {
     runSandbox: options.runSandbox ?? (async () => {}),
     connectCluster: options.connectCluster ?? noCluster,
+    kubeconfigContexts: options.kubeconfigContexts ?? (async () => []),
     runOperator: options.runOperator ?? (async () => {}),
   });
   return { code, out, err };

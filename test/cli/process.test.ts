@@ -1,9 +1,11 @@
 import { spawnSync } from 'node:child_process';
 import {
   chmodSync,
+  constants,
   existsSync,
   mkdirSync,
   mkdtempSync,
+  openSync,
   rmSync,
   symlinkSync,
   truncateSync,
@@ -192,6 +194,29 @@ describe('the bash script, sourced', () => {
     expect(offers(['convoy', 'health', '-o', 'j'])).toEqual(['json', 'junit', 'jsonpath=']);
     expect(offers(['convoy', 'health', '--output', '=', 'w'])).toEqual(['wide']);
     expect(offers(['convoy', 'health', '--output', '='])).toContain('yaml');
+  });
+
+  it('completes a context that bash splits at a colon, although none is current', () => {
+    writeFileSync(join(folder, 'contexts'), 'contexts: [{name: "arn:aws:cluster/prod", context: {}}]');
+    const words = ['convoy', 'health', '--kubeconfig', 'contexts', '--context'];
+    expect(offers([...words, 'arn', ':', 'a'])).toEqual(['aws:cluster/prod']);
+  });
+
+  it.each([
+    ['an exec plugin', '{exec: {apiVersion: client.authentication.k8s.io/v1beta1, command: cat, args: [pipe]}}'],
+    ['the thread pool, as in a DNS lookup,', '{tokenFile: pipe}'],
+  ])('returns if %s blocks, and leaves no process behind', (_, user) => {
+    const pipe = join(folder, 'pipe');
+    rmSync(pipe, { force: true });
+    start('mkfifo', [pipe]);
+    const kubeconfig = `current-context: a
+contexts: [{name: a, context: {cluster: a, user: a}}]
+clusters: [{name: a, cluster: {server: "https://127.0.0.1:1"}}]
+users: [{name: a, user: ${user}}]`;
+    writeFileSync(join(folder, 'blocked'), kubeconfig);
+    expect(offers(['convoy', 'health', '--kubeconfig', 'blocked', ''])).toEqual(['']);
+    // ENXIO: the pipe has no reader.
+    expect(() => openSync(pipe, constants.O_WRONLY | constants.O_NONBLOCK)).toThrow('ENXIO');
   });
 
   it('completes manifests and folders for -f', () => {

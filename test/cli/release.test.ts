@@ -574,6 +574,13 @@ describe('completion', () => {
     expect(await complete('podinfo', '')).toBe(':4\n');
   });
 
+  it('suggests the renders of a Release with their revisions', async () => {
+    createDegraded();
+    const words = ['__complete', 'release', 'rollback', '--kubeconfig', env.kubeconfig, 'podinfo', '--to', ''];
+    const { out } = await run(words, { connectCluster: connectByKubeconfig });
+    expect(out).toBe('222222222222\tmain@sha1:2222222\n111111111111\tmain@sha1:1111111\n:4\n');
+  });
+
   it('suggests nothing and prints no error if the cluster is unreachable', async () => {
     await env.sandbox.close();
     const connected = { connectCluster: connectByKubeconfig };

@@ -372,6 +372,7 @@ describe('the built-in rules', () => {
     const code = await runCli(io, {
       runSandbox: async () => {},
       connectCluster: noCluster,
+      kubeconfigContexts: async () => [],
       runOperator: async () => {},
     });
     expect(out).toMatch(/^\d+ rules: no problems found\n$/);

@@ -41,6 +41,8 @@ export interface TransportOptions {
   /** Called with the Date header of each response (Unix time in ms, with a resolution of one second). */
   readonly onServerTime?: (time: number) => void;
   readonly userAgent?: string;
+  /** Timeout (ms) of calls that set none; may be Infinity. Default: one minute. */
+  readonly timeout?: number | undefined;
 }
 
 /** Default call timeout (ms), the same as the API server's. */
@@ -84,10 +86,11 @@ export class Transport {
   readonly #warnings: Warnings;
   readonly #onServerTime: ((time: number) => void) | undefined;
   readonly #userAgent: string;
+  readonly #timeout: number;
   readonly #impersonation: Readonly<Record<string, string | string[]>>;
   readonly #closed = new AbortController();
 
-  constructor({ config, clock, onWarning, onServerTime, userAgent = 'convoy' }: TransportOptions) {
+  constructor({ config, clock, onWarning, onServerTime, userAgent = 'convoy', timeout = TIMEOUT }: TransportOptions) {
     this.config = config;
     this.clock = clock;
     this.breaker = new CircuitBreaker(clock);
@@ -96,6 +99,7 @@ export class Transport {
     this.#warnings = new Warnings(onWarning);
     this.#onServerTime = onServerTime;
     this.#userAgent = userAgent;
+    this.#timeout = timeout;
     this.#impersonation = mutableHeaders(config.impersonation);
   }
 
@@ -105,7 +109,7 @@ export class Transport {
    * @throws ApiError, TransportError, or the signal's reason
    */
   async request(call: Call): Promise<BufferedResponse> {
-    const timeout = call.timeout ?? TIMEOUT;
+    const timeout = call.timeout ?? this.#timeout;
     const timeoutMessage = `no complete response to ${call.method} within ${timeout / 1000} s; try again, or increase the timeout`;
     const credential = await this.credential(call.signal);
     return this.#withDeadline(call, timeout, timeoutMessage, async (signal) => {
@@ -159,7 +163,7 @@ export class Transport {
 
   /** Opens a streaming response. Doesn't retry, because only the caller knows where to resume. */
   async open(call: Call): Promise<Readable> {
-    const timeout = call.timeout ?? TIMEOUT;
+    const timeout = call.timeout ?? this.#timeout;
     const timeoutMessage = `no response within ${timeout / 1000} s; try again`;
     await this.credential(call.signal);
     return this.breaker.run(() =>

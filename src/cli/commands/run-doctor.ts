@@ -43,7 +43,7 @@ export async function runDoctor(flags: DoctorFlags, context: CommandContext): Pr
   let connection: ClusterConnection | undefined;
   let subject = 'kubeconfig';
   try {
-    connection = await connectCluster(choice);
+    connection = await connectCluster(choice, { timeout });
     await report({
       state: 'ok',
       subject,

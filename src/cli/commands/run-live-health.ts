@@ -96,7 +96,7 @@ export async function runLiveHealth(
 
   const rules = compileRuleSets(sets);
   const code = await withClusterErrors(async () => {
-    const connection = await connectCluster(options.choice);
+    const connection = await connectCluster(options.choice, { timeout: options.requestTimeout });
     try {
       const scope: Scope = {
         namespace: flags.allNamespaces === true ? '' : connection.namespace,

@@ -26,7 +26,7 @@ export function withCluster<Result>(
 ): Promise<Result> {
   const timeout = parseRequestTimeout(flags.requestTimeout, command);
   return withClusterErrors(async () => {
-    const connection = await connectCluster(configOverrides(flags));
+    const connection = await connectCluster(configOverrides(flags), { timeout });
     try {
       return await work({ io, connection, call: timeout === undefined ? {} : { timeout } });
     } finally {

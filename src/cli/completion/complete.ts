@@ -1,6 +1,9 @@
 import type { Command, Option } from 'commander';
+import type { CommandContext } from '../command-context.ts';
 import { OUTPUT_FORMATS } from '../options/output.ts';
+import type { Candidate, Lookup } from './look-up.ts';
 import { SHELLS } from './scripts.ts';
+import { completeTarget, completeTypeAndName, type FindCandidates } from './targets.ts';
 
 /**
  * Bit flags in the last line of a completion response (`:N`), as defined by cobra
@@ -16,7 +19,7 @@ const DIRECTIVE = {
 } as const;
 
 interface Candidates {
-  readonly values: readonly { readonly value: string; readonly description?: string }[];
+  readonly values: readonly Candidate[];
   readonly directive: number;
 }
 
@@ -61,12 +64,6 @@ const OUTPUTS: Readonly<Record<string, Candidates>> = {
   'release history': words('table', 'json', 'yaml', 'jsonpath='),
 };
 
-/** Kinds whose object names can be completed. */
-export type NamedKind = 'Release' | 'ServiceSet' | 'app';
-
-/** Lists object names, using the connection flags typed so far. Returns none on a timeout. */
-export type ObjectNames = (kind: NamedKind, flags: ReadonlyMap<string, string>) => Promise<readonly string[]>;
-
 /** Returns the kinds that have their own rules, in lower case if the user started typing in lower case. */
 async function kinds(typed: string): Promise<Candidates> {
   const { catalogue } = await import('../../catalogue/index.ts');
@@ -76,10 +73,13 @@ async function kinds(typed: string): Promise<Candidates> {
 }
 
 /** Commands whose arguments are names of objects. */
-const NAMED: readonly (readonly [RegExp, NamedKind])[] = [
-  [/^release (?:get|health|history|diff|sync|rollback|suspend|resume)$/, 'Release'],
-  [/^service (?:verify|explain)$/, 'ServiceSet'],
-  [/^recovery (?!list$)/, 'app'],
+const NAMED: readonly (readonly [RegExp, Lookup])[] = [
+  [
+    /^release (?:get|health|history|diff|sync|rollback|suspend|resume)$/,
+    { of: 'objects', type: 'releases.convoy.kumodo.io' },
+  ],
+  [/^service (?:verify|explain)$/, { of: 'objects', type: 'servicesets.k0rdent.mirantis.com' }],
+  [/^recovery (?!list$)/, { of: 'apps' }],
 ];
 
 /** Completers of positional arguments, by command. */
@@ -105,7 +105,7 @@ function optionOf(command: Command, word: string): Option | undefined {
 interface Position {
   readonly command: Command;
   /** Positional words after the command's name. */
-  readonly argumentsBefore: number;
+  readonly args: readonly string[];
   /** The flag whose value is being completed. */
   readonly flag: Option | undefined;
   /** Whether `--` has ended the flags. */
@@ -116,7 +116,7 @@ interface Position {
 
 function parseWords(program: Command, words: readonly string[]): Position {
   let command = program;
-  let argumentsBefore = 0;
+  const args: string[] = [];
   let flag: Option | undefined;
   let flagsEnded = false;
   const values = new Map<string, string>();
@@ -133,22 +133,36 @@ function parseWords(program: Command, words: readonly string[]): Position {
       if (takesValue(option) && value === undefined) flag = option;
       else if (option !== undefined && value !== undefined) values.set(option.long ?? '', value);
     } else {
-      const next = argumentsBefore === 0 ? command.commands.find((one) => one.name() === word) : undefined;
-      if (next === undefined) argumentsBefore += 1;
+      const next = args.length === 0 ? command.commands.find((one) => one.name() === word) : undefined;
+      if (next === undefined) args.push(word);
       else command = next;
     }
   }
-  return { command, argumentsBefore, flag, flagsEnded, values };
+  return { command, args, flag, flagsEnded, values };
 }
 
 function nameOf(command: Command): string {
   return command.parent?.parent ? `${nameOf(command.parent)} ${command.name()}` : command.name();
 }
 
-function flagValues(command: Command, { long }: Option): Candidates {
+/** Flags whose values are looked up, in any command. */
+const FLAG_LOOKUPS: Readonly<Record<string, Lookup>> = {
+  '--namespace': { of: 'namespaces' },
+  '--context': { of: 'contexts' },
+  '--target-context': { of: 'contexts' },
+};
+
+async function flagValues(
+  { command, args: [release] }: Position,
+  { long = '' }: Option,
+  find: FindCandidates,
+): Promise<Candidates> {
   if (long === '--output') return OUTPUTS[nameOf(command)] ?? NOTHING;
-  if (long === '--token-file') return { values: [], directive: DIRECTIVE.default };
-  return MANIFEST_FLAGS.includes(long ?? '') ? MANIFESTS : NOTHING;
+  if (long === '--token-file' || long === '--kubeconfig') return { values: [], directive: DIRECTIVE.default };
+  if (MANIFEST_FLAGS.includes(long)) return MANIFESTS;
+  const isRender = long === '--to' && nameOf(command) === 'release rollback' && release !== undefined;
+  const lookup: Lookup | undefined = isRender ? { of: 'renders', release } : FLAG_LOOKUPS[long];
+  return lookup === undefined ? NOTHING : { values: await find(lookup), directive: DIRECTIVE.noFiles };
 }
 
 function flagsOf(command: Command): Candidates {
@@ -159,18 +173,30 @@ function flagsOf(command: Command): Candidates {
   return { values, directive: DIRECTIVE.noFiles };
 }
 
-async function wordsOf(
-  { command, argumentsBefore, values: flags }: Position,
+/** Returns the objects that an argument can name. */
+async function objectsOf(
+  { command, args, values }: Position,
   typed: string,
-  objectNames: ObjectNames,
-): Promise<Candidates> {
+  find: FindCandidates,
+): Promise<readonly string[]> {
+  if (values.has('--filename')) return [];
+  const name = nameOf(command);
+  if (name === 'health') return completeTarget(typed, args[0], find);
+  if (name === 'rules explain' || (name === 'rules eval' && args.length === 1)) return completeTypeAndName(typed, find);
+  const [, lookup] = NAMED.find(([commands]) => commands.test(name)) ?? [];
+  return lookup === undefined ? [] : (await find(lookup)).map(({ value }) => value);
+}
+
+async function wordsOf(position: Position, typed: string, find: FindCandidates): Promise<Candidates> {
+  const { command, args } = position;
   if (command.commands.length === 0) {
-    if (argumentsBefore > 0 && command.registeredArguments.at(-1)?.variadic !== true) return NOTHING;
-    const [, kind] = NAMED.find(([commands]) => commands.test(nameOf(command))) ?? [];
-    if (kind !== undefined) return words(...(await objectNames(kind, flags)));
-    return (await ARGUMENTS[nameOf(command)]?.(typed, argumentsBefore)) ?? NOTHING;
+    const declared = command.registeredArguments;
+    if (args.length >= declared.length && declared.at(-1)?.variadic !== true) return NOTHING;
+    const completer = ARGUMENTS[nameOf(command)];
+    if (completer !== undefined) return completer(typed, args.length);
+    return words(...(await objectsOf(position, typed, find)).filter((name) => !args.includes(name)));
   }
-  if (argumentsBefore > 0) return NOTHING;
+  if (args.length > 0) return NOTHING;
   const values = [
     ...command.commands.map((one) => ({ value: one.name(), description: one.summary() })),
     ...(command.parent === null ? [{ value: 'help', description: 'Show help for a command' }] : []),
@@ -181,18 +207,18 @@ async function wordsOf(
 async function candidatesFor(
   position: Position,
   word: string,
-  objectNames: ObjectNames,
+  find: FindCandidates,
 ): Promise<{ candidates: Candidates; typed: string }> {
   const { command, flag, flagsEnded } = position;
-  if (flag !== undefined) return { candidates: flagValues(command, flag), typed: word };
+  if (flag !== undefined) return { candidates: await flagValues(position, flag, find), typed: word };
   if (flagsEnded || !word.startsWith('-') || word === '-') {
-    const candidates = word === '-' && !flagsEnded ? flagsOf(command) : await wordsOf(position, word, objectNames);
+    const candidates = word === '-' && !flagsEnded ? flagsOf(command) : await wordsOf(position, word, find);
     return { candidates, typed: word };
   }
   const [name = '', value] = word.split(/=(.*)/s);
   const option = value === undefined ? undefined : optionOf(command, name);
   return takesValue(option)
-    ? { candidates: flagValues(command, option), typed: value ?? '' }
+    ? { candidates: await flagValues(position, option, find), typed: value ?? '' }
     : { candidates: flagsOf(command), typed: word };
 }
 
@@ -204,15 +230,17 @@ export async function complete(
   program: Command,
   typedWords: readonly string[],
   descriptions: boolean,
-  objectNames: ObjectNames = async () => [],
+  context: CommandContext,
 ): Promise<string> {
   const position = parseWords(program, typedWords.slice(0, -1));
-  const { candidates, typed } = await candidatesFor(position, typedWords.at(-1) ?? '', objectNames);
+  const find: FindCandidates = async (lookup) =>
+    (await import('./look-up.ts')).lookUp(lookup, position.values, context);
+  const { candidates, typed } = await candidatesFor(position, typedWords.at(-1) ?? '', find);
   const all = candidates.directive === DIRECTIVE.extensions;
   const matching = candidates.values.filter(({ value }) => all || value.startsWith(typed));
   const lines = matching.map(({ value, description }) =>
     descriptions && description ? `${value}\t${description.split('\n')[0]}` : value,
   );
-  const noSpace = matching.length === 1 && matching[0]?.value.endsWith('=') ? DIRECTIVE.noSpace : 0;
+  const noSpace = matching.length === 1 && /[=/]$/.test(matching[0]?.value ?? '') ? DIRECTIVE.noSpace : 0;
   return `${[...lines, `:${candidates.directive | noSpace}`].join('\n')}\n`;
 }

@@ -12,10 +12,10 @@ const BASH = shell`
 # bash completion for convoy. Load it with: source <(convoy completion bash)
 __convoy_complete() {
   local args=() joined= word i
-  # Bash splits at = and :, the program wants the words as they were typed.
+  # Bash splits at =, : and @, the program wants the words as they were typed.
   for ((i = 1; i <= COMP_CWORD; i++)); do
     word=@{COMP_WORDS[i]}
-    if [[ $i -gt 1 && ( $word == = || $word == : || $joined == *[=:] ) && -n $joined ]]; then
+    if [[ $i -gt 1 && ( $word == [=:@] || $joined == *[=:@] ) && -n $joined ]]; then
       joined+=$word
       args[@{#args[@]}-1]=$joined
     else
@@ -46,8 +46,11 @@ __convoy_complete() {
     type compopt >/dev/null 2>&1 && compopt -o filenames 2>/dev/null
     return
   fi
+  # Bash replaces only the end of such a word, which it passes as $2.
+  local typed=@{joined#-*=}
+  local kept=@{typed%"@{2-$cur}"}
   for line in "@{lines[@]}"; do
-    [[ $line == "$cur"* ]] && COMPREPLY+=("$line")
+    COMPREPLY+=("@{line#"$kept"}")
   done
   if ((directive & 2)); then type compopt >/dev/null 2>&1 && compopt -o nospace 2>/dev/null; fi
   if ((@{#COMPREPLY[@]} == 0 && !(directive & 4))); then

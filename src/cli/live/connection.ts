@@ -32,7 +32,7 @@ export interface ClusterConnection {
   /** Lists objects across all pages. */
   listAll(
     path: ResourcePath,
-    options: Pick<ListOptions, 'labelSelector' | 'fieldSelector' | 'timeout'>,
+    options: Pick<ListOptions, 'labelSelector' | 'fieldSelector' | 'timeout' | 'as'>,
   ): Promise<readonly KubernetesObject[]>;
   /**
    * Returns a client for a kubeconfig from a Secret; the caller closes it. `where` names the cluster in messages.
@@ -52,9 +52,16 @@ export interface ClusterConnection {
   close(): Promise<void>;
 }
 
+interface ConnectOptions {
+  /** Timeout (ms) of requests that set none, such as discovery. */
+  readonly timeout?: number | undefined;
+  /** Withholds the terminal from exec plugins, and discards the server's warnings. */
+  readonly quiet?: boolean;
+}
+
 /**
  * Loads the kubeconfig and creates a client, without sending a request.
  *
  * @throws TransportError (`credentials`)
  */
-export type ConnectCluster = (choice: ConfigOverrides) => Promise<ClusterConnection>;
+export type ConnectCluster = (choice: ConfigOverrides, options?: ConnectOptions) => Promise<ClusterConnection>;

@@ -17,7 +17,7 @@ export function withClusterFlags(command: Command): Command {
 export function withRequestFlags(command: Command): Command {
   return withClusterFlags(command).option(
     '--request-timeout <duration>',
-    'timeout of a single request, e.g. 10s (default: 60s)',
+    'timeout of a single request, e.g. 10s; 0 for none (default: 60s)',
   );
 }
 

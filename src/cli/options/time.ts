@@ -3,6 +3,8 @@ import { parseDeadline } from '../../core/health/deadline.ts';
 
 const RFC_3339 = /^(\d{4})-(\d\d)-(\d\d)[Tt ](\d\d):(\d\d):(\d\d)(?:\.\d+)?(?:[Zz]|[+-](\d\d):(\d\d))$/;
 
+const ZERO_DURATION = /^(?:0+|(?:0+(?:h|ms|m|s))+)$/;
+
 const FIRST = Date.parse('0001-01-01T00:00:00Z');
 const LAST = Date.parse('9999-12-31T23:59:59.999Z');
 
@@ -58,11 +60,10 @@ export function parseDuration(flag: string, value: string, command: string): num
   throw new ConvoyError('DurationInvalid', { reason: duration.problem.replace(/^deadline/, flag), command });
 }
 
-/**
- * Parses `--request-timeout` like kubectl: a bare number is seconds. Returns undefined (the client's default) for 0.
- */
+/** Parses `--request-timeout` to ms like kubectl: a bare number is seconds, and 0 means no timeout (Infinity). */
 export function parseRequestTimeout(value: string | undefined, command: string): number | undefined {
-  if (value === undefined || /^0+$/.test(value)) return undefined;
+  if (value === undefined) return undefined;
+  if (ZERO_DURATION.test(value)) return Number.POSITIVE_INFINITY;
   return parseDuration('--request-timeout', /^\d+$/.test(value) ? `${value}s` : value, command);
 }
 

@@ -58,6 +58,11 @@ async function readAll(overrides: KubeconfigOptions, system: System): Promise<Ku
   return system.home === '' ? undefined : readOne(join(system.home, '.kube', 'config'), system);
 }
 
+/** Returns the names of all contexts, also if none is current. @throws TransportError (`credentials`) */
+export async function loadContextNames(overrides: KubeconfigOptions, system: System): Promise<readonly string[]> {
+  return [...((await readAll(overrides, system))?.contexts.keys() ?? [])];
+}
+
 async function inClusterConfig(overrides: ConfigOverrides, system: System): Promise<ClusterConfig | undefined> {
   const host = system.environment['KUBERNETES_SERVICE_HOST'] ?? '';
   const port = system.environment['KUBERNETES_SERVICE_PORT'] ?? '';
