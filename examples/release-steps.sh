@@ -53,13 +53,14 @@ started+=($!)
 
 say 'Apply a Release and wait until it is healthy'
 expect 0 "$kubectl" apply -f examples/release.yaml
-until_reason Ready Succeeded
+expect 0 "$convoy" health release/podinfo --wait --timeout 60s
 expect 0 "$convoy" release health podinfo
 
 say 'Break it: the tag `missing` makes the image pull fail'
 sed 's/podinfo:6.7/podinfo:missing/' examples/release.yaml | expect 0 "$kubectl" apply -f -
 until_reason Ready WaveDegraded
 expect 1 "$convoy" release health podinfo
+expect 1 "$convoy" health release/podinfo -o tree
 
 say 'Roll back to the last healthy render'
 expect 0 "$convoy" release rollback podinfo

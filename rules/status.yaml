@@ -7,6 +7,7 @@ none:
   apiextensions.crossplane.io: [Composition, CompositionRevision, EnvironmentConfig]
   argoproj.io: [AnalysisTemplate, ClusterAnalysisTemplate, ClusterWorkflowTemplate, WorkflowTemplate]
   cilium.io: [CiliumClusterwideNetworkPolicy, CiliumNetworkPolicy]
+  convoy.kumodo.io: [ReleaseInventory]
   crd.projectcalico.org: [
     BGPConfiguration, BGPFilter, BGPPeer, FelixConfiguration, GlobalNetworkPolicy, GlobalNetworkSet, HostEndpoint, IPPool,
     NetworkPolicy, NetworkSet]

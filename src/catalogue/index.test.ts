@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { API_VERSION, GROUP, OWN_KINDS } from '../core/api/index.ts';
+import { assess } from '../core/health/assess.ts';
 import { compileRuleSets } from '../core/health/index.ts';
 import { catalogue } from './index.ts';
 
@@ -40,8 +42,15 @@ describe('the shipped catalogue', () => {
     expect(ids(apiVersion, kind)).toEqual(['generic#conventions']);
   });
 
-  it('every set has the Standard preamble', () => {
-    expect(new Set(catalogue().map((set) => set.preamble))).toEqual(new Set(['Standard']));
+  it('every set has the Standard preamble, except the one that checks the generation of each condition', () => {
+    expect(catalogue().flatMap(({ name, preamble }) => (preamble === 'Standard' ? [] : [name]))).toEqual([GROUP]);
+  });
+
+  it.each(OWN_KINDS)('knows the kind $kind of convoy', ({ kind, status }) => {
+    const { state, rule } = assess({ object: { apiVersion: API_VERSION, kind }, rules, now: 0, failFast: true });
+    expect([state, rule?.split('#')[0]]).toEqual(
+      status === undefined ? ['Healthy', undefined] : ['Progressing', GROUP],
+    );
   });
 
   it('compiles', () => {

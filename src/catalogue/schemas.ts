@@ -1,8 +1,10 @@
-import type { KindSchemas } from '../core/schema/kind-schemas.ts';
+import { crdOf, OWN_KINDS } from '../core/api/index.ts';
+import { type KindSchemas, mergeKindSchemas } from '../core/schema/kind-schemas.ts';
+import { reduceSchemaDocument } from '../core/schema/reduce-schema.ts';
 import { SCHEMAS_JSON } from './schemas.gen.ts';
 
-/** Returns the schemas of built-in and Gateway API kinds. Import this file lazily: only the linter needs its 150 kB. */
+/** Returns the schemas of built-in, Gateway API and convoy's kinds. Import lazily: only the linter needs these 150 kB. */
 export function builtInSchemas(): KindSchemas {
   const schemas: KindSchemas = JSON.parse(SCHEMAS_JSON);
-  return schemas;
+  return mergeKindSchemas([schemas, ...OWN_KINDS.flatMap((own) => reduceSchemaDocument(crdOf(own)) ?? [])]);
 }

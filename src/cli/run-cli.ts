@@ -55,8 +55,6 @@ function usageError({ code, message }: CommanderError, commands: readonly Comman
   switch (code) {
     case 'commander.unknownOption':
       return new ConvoyError('UnknownFlag', { name, hint: KUBECTL_FLAG_HINTS[name] ?? hint });
-    case 'commander.missingMandatoryOptionValue':
-      return new ConvoyError('FileMissing', { command });
     case 'commander.unknownCommand':
       return new ConvoyError('UnknownCommand', { name, hint });
     case 'commander.optionMissingArgument':

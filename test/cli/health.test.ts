@@ -36,7 +36,7 @@ function object(kind: string, name: string, state: string, more: object = {}): o
     reason: state === 'Healthy' ? 'AllRulesPass' : 'RuleFailed',
     message: state === 'Healthy' ? '' : `is ${state}`,
   };
-  return { apiVersion: 'apps/v1', kind, metadata: { name, namespace: 'shop' }, verdict, ...more };
+  return { apiVersion: 'apps/v1', kind, metadata: { name, namespace: 'shop', resourceVersion: '1' }, verdict, ...more };
 }
 
 function list(...items: object[]): string {
@@ -227,7 +227,9 @@ describe('a flag', () => {
     const content = JSON.stringify({ apiVersion: 'v1', kind: 'A', verdict: { message: 'NOW DEADLINE' } });
     const message = async (...flags: string[]): Promise<string> =>
       (await run(['health', '-f', 'f.json', '-o', 'jsonpath={.items[0].message}', ...flags], env(content))).out;
-    expect(await message()).toBe('2026-03-02T10:00:00.000Z undefined');
+    expect(await message()).toBe('2026-03-02T10:00:00.000Z 600000');
+    for (const zero of ['0', '0s'])
+      expect(await message('--deadline', zero)).toBe('2026-03-02T10:00:00.000Z undefined');
     expect(await message('--now', '2026-01-01T01:00:00+01:00', '--deadline', '1m30s')).toBe(
       '2026-01-01T00:00:00.000Z 90000',
     );
@@ -269,7 +271,7 @@ describe('a flag', () => {
       ['-f', 'x', '--deadline', '5 minutes'],
       '--deadline "5 minutes" is not a duration: write it like 90s',
     ],
-    ['a zero duration', ['-f', 'x', '--deadline', '0s'], '--deadline "0s" has to be greater than zero; '],
+    ['a negative duration', ['-f', 'x', '--deadline=-1s'], '--deadline "-1s" is not a duration: '],
     ['a bad output', ['-f', 'x', '-o', 'xml'], 'unknown output format "xml"; use one of table, wide'],
     ['a bad template', ['-f', 'x', '-o', 'jsonpath={.a'], 'jsonpath "{.a": "{" without "}"; '],
     ['a bad selector', ['-f', 'x', '-l', 'a in b'], 'selector "a in b": "a in b" is not a valid requirement; '],

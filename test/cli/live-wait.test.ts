@@ -158,6 +158,29 @@ describe('convoy health --wait', () => {
     expect(code).toBe(1);
   });
 
+  it('counts the deadline from its own start if the timestamps of an object show none', async () => {
+    env.create({ ...deployment('web', 'app:never-ready'), kind: 'ReplicaSet' });
+    await env.pass(20_000);
+    const waiting = start('health', 'rs/web', '--wait', '--deadline', '200ms');
+    await waiting.untilStderr(/waiting: ReplicaSet default\/web is Progressing/);
+    expect(await waiting.untilExit()).toMatchObject({ code: 1, out: expect.stringContaining('1 degraded') });
+  });
+
+  it('has no default deadline, so that an old failure can be fixed', async () => {
+    env.create(deployment('web', 'app:never-ready'));
+    await env.pass(5000);
+    const waiting = start(
+      'health',
+      'deploy/web',
+      '--wait',
+      '--now',
+      new Date(env.clock.now() + 3_600_000).toISOString(),
+    );
+    await waiting.untilStderr(/waiting: Deployment default\/web is Progressing/);
+    env.change('Deployment', 'web', (draft) => Object.assign(draft, { spec: deployment('web')['spec'] }));
+    expect((await waiting.untilExit()).code).toBe(0);
+  });
+
   it('reports unhealthy objects with causes on timeout, and exits with 4', async () => {
     env.create(deployment('api', 'app:broken'));
     env.create(deployment('web'));

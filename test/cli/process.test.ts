@@ -17,7 +17,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 
 const launcher = join(import.meta.dirname, '..', '..', 'bin', 'convoy');
 const pluginCompleter = join(import.meta.dirname, '..', '..', 'bin', 'kubectl_complete-convoy');
-const CONFIG_MAP = '{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"a"}}';
+const CONFIG_MAP = '{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"a","uid":"1"}}';
 
 let folder: string;
 beforeAll(() => {
@@ -35,6 +35,7 @@ function start(program: string, args: readonly string[], input = '', environment
   const { status, stdout, stderr } = spawnSync(program, args, {
     cwd: folder,
     input,
+    timeout: 50_000,
     encoding: 'utf8',
     env: { ...process.env, ...environment },
   });

@@ -15,6 +15,9 @@ describe('examples/release-steps.sh', () => {
       const { status, stdout, stderr } = spawnSync(script, { encoding: 'utf8', env, timeout: 110_000 });
       expect(status, `${stdout}\n${stderr}`).toBe(0);
       expect(stdout).toMatch(/^Deployment +default +podinfo +Degraded .*ImagePullBackOff/m);
+      expect(stdout).toMatch(
+        /^Degraded +Release default\/podinfo: WaveDegraded: .*\n.*└─ Deployment podinfo: .*\n.*└─ Pod /m,
+      );
       expect(stdout).toContain('release podinfo is Healthy: 2 resources healthy\n');
       expect(stdout).toMatch(/^podinfo +True +True +inline@\d+ /m);
     },

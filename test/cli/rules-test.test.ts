@@ -238,7 +238,7 @@ describe('the program', () => {
   it('evaluates and explains an object of a dump', async () => {
     const dump = ['-f', 'examples/cluster-dump.yaml'];
     expect((await convoy('rules', 'eval', ...dump, 'kind', 'deploy/web')).out).toBe('"Deployment"\n');
-    const { code, out } = await convoy('rules', 'explain', ...dump, 'deploy/web');
+    const { code, out } = await convoy('rules', 'explain', ...dump, 'deploy/web', '--now', '2026-03-02T10:00:00Z');
     expect(out).toMatch(/^Deployment shop\/web is Progressing \(RuleFailed\) by apps#deployment-rolled-out: /);
     expect(code).toBe(0);
   });

@@ -276,7 +276,7 @@ describe('rules explain', () => {
     const deleting = DEPLOYMENT.replace('generation: 1', 'deletionTimestamp: "2026-03-02T09:00:00Z"');
     const { out } = await run(['rules', 'explain', '-f', 'd.yaml'], { files: { 'd.yaml': deleting } });
     expect(out.split('\n')).toEqual([
-      expect.stringMatching(/^Deployment shop\/web is Progressing \(Terminating\) by apps#deployment-rolled-out: /),
+      expect.stringMatching(/^Deployment shop\/web is Degraded \(Terminating\) by apps#deployment-rolled-out: /),
       '  decided by the preamble of the rule set; the rules were not evaluated',
       '',
     ]);
@@ -303,9 +303,9 @@ describe('rules explain', () => {
 describe('invalid usage or input', () => {
   it.each<[string, string[], string]>([
     [
-      'no file to explain',
+      'nothing to explain',
       ['explain'],
-      '-f FILE is required; pass a file, a directory or - for stdin: kubectl get all -o yaml | convoy rules explain -f -\n',
+      'no object specified; name one in the cluster, such as deploy/web, or pass a file with -f\n',
     ],
     ['no expression', ['eval', '-f', 'web.yaml'], 'missing required argument <expression>; '],
     [

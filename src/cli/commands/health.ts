@@ -1,28 +1,7 @@
-import { ConvoyError } from '../../core/errors/index.ts';
 import type { AddCommand } from '../command-context.ts';
-import { withRequestFlags } from '../options/cluster-flags.ts';
+import { rejectLiveFlags, withRequestFlags } from '../options/cluster-flags.ts';
 import { collect } from '../options/collect.ts';
 import type { LiveHealthFlags } from './run-live-health.ts';
-
-/** Flags that need a cluster and so conflict with `-f`. */
-const LIVE_ONLY: readonly [keyof LiveHealthFlags, string][] = [
-  ['allKinds', '--all-kinds'],
-  ['wait', '--wait'],
-  ['timeout', '--timeout'],
-  ['watch', '--watch'],
-  ['logs', '--logs'],
-  ['context', '--context'],
-  ['kubeconfig', '--kubeconfig'],
-  ['as', '--as'],
-  ['asGroup', '--as-group'],
-  ['requestTimeout', '--request-timeout'],
-];
-
-function rejectLiveFlags(words: readonly string[], flags: LiveHealthFlags): void {
-  const flag = LIVE_ONLY.find(([name]) => flags[name] !== undefined)?.[1];
-  const named = words[0] === undefined ? flag : words.join(' ');
-  if (named !== undefined) throw new ConvoyError('FilesOrCluster', { named });
-}
 
 /** Registers `convoy health`. */
 export const addHealthCommand: AddCommand = (program, context) => {
@@ -46,12 +25,15 @@ export const addHealthCommand: AddCommand = (program, context) => {
       .option('--all-kinds', 'check every kind that has a rule (implied by -l without arguments)')
       .option(
         '-o, --output <format>',
-        'table, wide, json, yaml, junit, name (unhealthy objects only) or jsonpath=TEMPLATE',
+        'table, wide, tree (grouped by problem), json, yaml, junit, name (unhealthy objects only) or jsonpath=TEMPLATE',
         'table',
       )
       .option('--rules <path>', 'rule set, rule ConfigMap or rule directory to add; may be repeated', collect)
       .option('--now <time>', 'assess health as of this RFC 3339 time (default: the current time)')
-      .option('--deadline <duration>', 'mark objects Degraded after failing for this long, e.g. 10m (default: none)')
+      .option(
+        '--deadline <duration>',
+        'mark objects Degraded after failing for this long; 0 for never (default: 10m, or 0 with --wait)',
+      )
       .option('--exit-zero', 'exit with 0 even if objects are unhealthy')
       .option('--wait', 'wait until all objects are Healthy or one is Degraded')
       .option('--timeout <duration>', 'maximum time to wait with --wait (default: 5m)')

@@ -1,5 +1,5 @@
 import { assessObjects, compileRuleSets } from '../../core/health/index.ts';
-import { refOf } from '../../core/object/fields.ts';
+import { asMap, refOf } from '../../core/object/fields.ts';
 import type { KubernetesObject } from '../../core/object/kubernetes-object.ts';
 import type { CommandContext } from '../command-context.ts';
 import { EXIT } from '../exit-code.ts';
@@ -45,7 +45,7 @@ async function parseFlags(flags: HealthFlags, clock: () => number): Promise<Heal
     format,
     time: {
       now: now === undefined ? clock() : parseTime('--now', now),
-      ...(deadline === undefined ? {} : { deadline: parseDeadlineFlag(deadline, 'health') }),
+      deadline: parseDeadlineFlag(deadline, 'health'),
     },
     selects: (object) => (namespace === undefined || refOf(object).namespace === namespace) && hasLabels(object),
   };
@@ -71,7 +71,13 @@ export async function runHealth(flags: HealthFlags, { io }: CommandContext): Pro
   const report = healthReport(assessed);
   if (report.summary.total === 0) await io.err(noObjectsMessage(objects.length, flags));
   const { printReport } = await import('../printers/print-report.ts');
-  await io.out(await printReport(report, options.format, useColour(io)));
+  const problemInput = () => ({
+    reported: assessed,
+    context: verdicts.filter(({ object }) => !options.selects(object)),
+  });
+  await io.out(await printReport(report, options.format, useColour(io), problemInput));
+  const manifests = assessed.filter(({ object }) => isManifest(object)).length;
+  if (manifests > 0) await io.err(neverAppliedMessage(manifests, assessed.length));
   if (flags.exitZero === true) return EXIT.ok;
   // The filters matched nothing. Fail, so that a typo can't make a CI check pass.
   if (report.summary.total === 0 && objects.length > 0) return EXIT.unreadable;
@@ -83,4 +89,25 @@ function noObjectsMessage(read: number, { namespace, selector }: HealthFlags): s
   const flags = [namespace === undefined ? '' : ` -n ${namespace}`, selector === undefined ? '' : ` -l ${selector}`];
   const why = read === 0 ? '' : `: 0 of ${read} match${flags.join('')}`;
   return `no objects found${why.replace(/\s+/g, ' ')}\n`;
+}
+
+/** Reports whether an object has nothing that a cluster writes. */
+function isManifest(object: KubernetesObject): boolean {
+  const { uid, resourceVersion, creationTimestamp } = asMap(object['metadata']);
+  return !uid && !resourceVersion && !creationTimestamp && isZeroValue(object['status']);
+}
+
+/** Reports whether a value has no content. Generators print Go's zero values, such as `status: {loadBalancer: {}}`. */
+function isZeroValue(value: unknown, depth = 2): boolean {
+  if (typeof value !== 'object' || value === null) return !value;
+  return depth >= 0 && Object.values(value).every((part) => isZeroValue(part, depth - 1));
+}
+
+function neverAppliedMessage(manifests: number, total: number): string {
+  const all = total === 1 ? 'this object' : 'these objects';
+  const subject = `${manifests === total ? all : `${manifests} of ${total} objects`} ${manifests === 1 ? 'was' : 'were'}`;
+  return (
+    `note: ${subject} never applied (no uid or status), and a manifest doesn't show health; ` +
+    'to check what is running, pipe the manifests to `kubectl get -f - -o yaml | convoy health -f -`\n'
+  );
 }

@@ -53,11 +53,11 @@ function watches({ watch = false, wait = false }: LiveHealthFlags, { kind }: Out
 /** Validates `--logs`. Logs are printed after the final table, and would corrupt machine-readable output. */
 function showsLogs({ logs = false, watch = false }: LiveHealthFlags, { kind }: OutputFormat): boolean {
   if (!logs) return false;
-  const other = watch ? '--watch' : kind === 'table' || kind === 'wide' ? undefined : `-o ${kind}`;
+  const other = watch ? '--watch' : kind === 'table' || kind === 'wide' || kind === 'tree' ? undefined : `-o ${kind}`;
   if (other === undefined) return true;
   throw new ConvoyError('UsageInvalid', {
     reason: `--logs and ${other} are mutually exclusive`,
-    hint: 'use --logs with -o table or wide',
+    hint: 'use --logs with -o table, wide or tree',
   });
 }
 
@@ -69,7 +69,9 @@ async function parseFlags(words: readonly string[], flags: LiveHealthFlags, cloc
   // Reject an invalid selector before contacting the cluster.
   parseLabelSelector(selector);
   const fixed = now === undefined ? undefined : parseTime('--now', now);
-  const limit = deadline === undefined ? {} : { deadline: parseDeadlineFlag(deadline, 'health') };
+  // A wait has its own timeout, and often follows the fix of an object that has been failing for long.
+  const limit =
+    flags.wait === true && deadline === undefined ? {} : { deadline: parseDeadlineFlag(deadline, 'health') };
   return {
     targets,
     choice: configOverrides(flags),
@@ -104,7 +106,16 @@ export async function runLiveHealth(
       };
       const { requestTimeout: timeout, format, logs, wait } = options;
       const find = (ms = timeout) => findQueries({ connection, rules, timeout: ms }, options.targets, scope);
-      const session = { io, connection, rules, format, timeout, logs, assessmentTime: options.time };
+      const session = {
+        io,
+        connection,
+        rules,
+        format,
+        timeout,
+        logs,
+        assessmentTime: options.time,
+        firstUnhealthy: new Map<string, number>(),
+      };
       if (wait === undefined) return await run({ ...session, ...(await find()) }, options);
       const findWithin = (ms: number) => find(Math.min(ms, timeout ?? ms));
       const { found, left } = await (await import('../live/await-kinds.ts')).awaitKinds(

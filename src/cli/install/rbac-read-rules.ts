@@ -1,4 +1,5 @@
 import { catalogue } from '../../catalogue/index.ts';
+import { GROUP } from '../../core/api/index.ts';
 import { splitApiVersion } from '../../core/object/fields.ts';
 import { type PolicyRule, READ, rule } from './rbac-builders.ts';
 
@@ -25,12 +26,14 @@ const BUILT_IN: Readonly<Record<string, string>> = {
   'storage.k8s.io': 'csidrivers csinodes storageclasses volumeattachments',
 };
 
-/** Returns the API groups of the custom resources that have a built-in rule. */
+/** Returns the API groups of the custom resources that have a built-in rule. convoy's own kinds are granted by name. */
 function customGroups(): readonly string[] {
   const groups = catalogue().flatMap(({ rules }) =>
     rules.flatMap(({ apiVersions }) => apiVersions.map((apiVersion) => splitApiVersion(apiVersion).group)),
   );
-  return [...new Set(groups)].filter((group) => group !== '*' && !Object.hasOwn(BUILT_IN, group)).sort();
+  return [...new Set(groups)]
+    .filter((group) => group !== '*' && group !== GROUP && !Object.hasOwn(BUILT_IN, group))
+    .sort();
 }
 
 /** Read permissions for health assessment. Kinds of other groups are read as the Release's ServiceAccount. */

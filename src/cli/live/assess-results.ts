@@ -1,10 +1,11 @@
 import { Assessor } from '../../assessment/assessor.ts';
 import type { CauseReader } from '../../assessment/causes.ts';
 import { ListedObjects } from '../../assessment/listed-objects.ts';
-import { lastTransitionOf } from '../../core/health/deadline.ts';
+import { failureStartOf } from '../../core/health/failure-start.ts';
 import type { CompiledRules } from '../../core/health/index.ts';
-import { apiVersionOf, field, refOf } from '../../core/object/fields.ts';
+import { apiVersionOf, asInteger, field, refOf } from '../../core/object/fields.ts';
 import type { KubernetesObject, ResourceKind } from '../../core/object/kubernetes-object.ts';
+import { ObjectIndex } from '../../core/object/object-index.ts';
 import type { AssessmentTime } from '../options/time.ts';
 import type { AssessedObject } from '../report.ts';
 import type { ClusterConnection, Query } from './connection.ts';
@@ -26,6 +27,11 @@ function identityOf(object: KubernetesObject): string {
   return typeof uid === 'string' && uid !== '' ? uid : `${group}/${kind}/${namespace}/${name}`;
 }
 
+/** Returns a key that changes with the object's spec, so that a change restarts the deadline. */
+function generationKey(object: KubernetesObject): string {
+  return `${identityOf(object)}/${asInteger(field(object['metadata'], 'generation'))}`;
+}
+
 function byNamespaceAndName(a: KubernetesObject, b: KubernetesObject): number {
   const [one, other] = [refOf(a), refOf(b)];
   const [first, second] = [`${one.namespace}/${one.name}`, `${other.namespace}/${other.name}`];
@@ -36,6 +42,8 @@ export interface AssessResultsOptions {
   readonly connection: ClusterConnection;
   readonly rules: CompiledRules;
   assessmentTime(): AssessmentTime;
+  /** Failure starts (Unix ms) of the previous assessment, for watched objects whose timestamps show none. */
+  readonly firstUnhealthy?: Map<string, number>;
 }
 
 interface FoundObject {
@@ -54,7 +62,7 @@ function objectsOf(results: readonly QueryResult[]): readonly FoundObject[] {
 }
 
 /** Returns the context without the objects that are assessed. */
-function without(
+export function withoutAssessed(
   context: readonly KubernetesObject[],
   assessed: readonly KubernetesObject[],
 ): readonly KubernetesObject[] {
@@ -74,7 +82,7 @@ interface AssessInput {
  * Assesses the objects in query results. A named object that doesn't exist is Unknown with the reason NotFound.
  */
 export async function assessResults(
-  { connection, rules, assessmentTime }: AssessResultsOptions,
+  { connection, rules, assessmentTime, firstUnhealthy }: AssessResultsOptions,
   { results, context, causes }: AssessInput,
   signal: AbortSignal,
 ): Promise<readonly AssessedObject[]> {
@@ -82,7 +90,9 @@ export async function assessResults(
   const { now, deadline } = assessmentTime();
   const found = objectsOf(results);
   const objects = found.map(({ object }) => object);
-  const listed = new ListedObjects([...without(context, objects), ...objects]);
+  const all = [...withoutAssessed(context, objects), ...objects];
+  const listed = new ListedObjects(all);
+  const owned = new ObjectIndex(all);
   const assessor = new Assessor({ clock, discovery: cluster.discovery, related: listed, causes: causes ?? listed });
   const subjects = found.map(({ object, kind }, index) => ({
     index,
@@ -90,9 +100,16 @@ export async function assessResults(
     kind,
     namespace: refOf(object).namespace,
     read: { object },
-    firstUnhealthy: deadline === undefined ? undefined : lastTransitionOf(object),
+    firstUnhealthy:
+      deadline === undefined
+        ? undefined
+        : (failureStartOf(object, owned) ?? firstUnhealthy?.get(generationKey(object))),
   }));
   const assessed = await assessor.assess(subjects, { rules, now, deadline, failFast: true }, signal);
+  firstUnhealthy?.clear();
+  for (const [{ object }, { firstUnhealthy: since }] of assessed) {
+    if (since !== undefined) firstUnhealthy?.set(generationKey(object), since);
+  }
   const source = cluster.description;
   const items: AssessedObject[] = [...assessed].map(([{ index, object }, { verdict, cause }]) => ({
     index,

@@ -28,6 +28,9 @@ export interface LiveSession extends AssessResultsOptions {
   readonly logs: boolean;
 }
 
+/** The part of a session that reading and assessing need. */
+type ReadSession = Omit<LiveSession, 'format' | 'logs'>;
+
 /** Resolves the arguments to queries through discovery, and adds the queries for related objects. */
 export async function findQueries(
   { connection, rules, timeout }: Pick<LiveSession, 'connection' | 'rules' | 'timeout'>,
@@ -88,11 +91,11 @@ const MANY_NAMESPACES = 10;
 
 /** Finds causes by listing whole namespaces. Ignores lists that fail. */
 class ListedCauses implements CauseReader {
-  readonly #session: LiveSession;
+  readonly #session: ReadSession;
   /** The objects of the lists. */
   listed: readonly KubernetesObject[] = [];
 
-  constructor(session: LiveSession) {
+  constructor(session: ReadSession) {
     this.#session = session;
   }
 
@@ -114,7 +117,7 @@ export interface AssessedWithContext {
 
 /** Assesses the objects of findings, with related objects and causes read from the cluster. */
 export async function assessWithCauses(
-  session: LiveSession,
+  session: ReadSession,
   results: readonly QueryResult[],
   signal: AbortSignal,
 ): Promise<AssessedWithContext> {
@@ -122,5 +125,8 @@ export async function assessWithCauses(
   const relatedObjects = objectsIn(await readQueries(connection, related, timeout));
   const causes = new ListedCauses(session);
   const assessed = await assessResults(session, { results, context: relatedObjects, causes }, signal);
-  return { assessed, context: [...relatedObjects, ...causes.listed] };
+  const context = [...relatedObjects, ...causes.listed];
+  // The Pods that were listed for causes may show that a workload's deadline has passed.
+  const mayExpire = causes.listed.length > 0 && assessed.some(({ verdict }) => verdict.recheckAfter !== undefined);
+  return { assessed: mayExpire ? await assessResults(session, { results, context }, signal) : assessed, context };
 }

@@ -1,4 +1,5 @@
 import type { Command } from 'commander';
+import { ConvoyError } from '../../core/errors/index.ts';
 import { collect } from './collect.ts';
 
 /** Adds kubectl's connection and impersonation flags. */
@@ -50,4 +51,28 @@ export function configOverrides(flags: ClusterFlags): ConfigOverrides {
     ...(as === undefined ? {} : { as }),
     ...(asGroup === undefined ? {} : { asGroups: asGroup }),
   };
+}
+
+/** Flags that need a cluster and so conflict with `-f`. */
+const LIVE_ONLY = [
+  ['allKinds', '--all-kinds'],
+  ['wait', '--wait'],
+  ['timeout', '--timeout'],
+  ['watch', '--watch'],
+  ['logs', '--logs'],
+  ['context', '--context'],
+  ['kubeconfig', '--kubeconfig'],
+  ['as', '--as'],
+  ['asGroup', '--as-group'],
+  ['requestTimeout', '--request-timeout'],
+] as const;
+
+/** Throws FilesOrCluster if a command that reads files has arguments or flags that need a cluster. */
+export function rejectLiveFlags(
+  words: readonly string[],
+  flags: Partial<Record<(typeof LIVE_ONLY)[number][0], unknown>>,
+): void {
+  const flag = LIVE_ONLY.find(([name]) => flags[name] !== undefined)?.[1];
+  const named = words[0] === undefined ? flag : words.join(' ');
+  if (named !== undefined) throw new ConvoyError('FilesOrCluster', { named });
 }

@@ -6,6 +6,8 @@ export type OutputFormat =
   | { readonly kind: 'table' }
   /** Every object, with reason, rule and source. */
   | { readonly kind: 'wide' }
+  /** Unhealthy objects grouped below their owners. */
+  | { readonly kind: 'tree' }
   | { readonly kind: 'json' }
   | { readonly kind: 'yaml' }
   | { readonly kind: 'junit' }
@@ -13,7 +15,7 @@ export type OutputFormat =
   | { readonly kind: 'name' }
   | { readonly kind: 'jsonpath'; readonly template: string };
 
-export const OUTPUT_FORMATS = ['table', 'wide', 'json', 'yaml', 'junit', 'name', 'jsonpath='] as const;
+export const OUTPUT_FORMATS = ['table', 'wide', 'tree', 'json', 'yaml', 'junit', 'name', 'jsonpath='] as const;
 
 /** Reads the value of `-o`. Throws OutputInvalid. */
 export function parseOutput(value: string): OutputFormat {
@@ -21,6 +23,7 @@ export function parseOutput(value: string): OutputFormat {
   switch (value) {
     case 'table':
     case 'wide':
+    case 'tree':
     case 'json':
     case 'yaml':
     case 'junit':
@@ -29,7 +32,7 @@ export function parseOutput(value: string): OutputFormat {
     default:
       throw new ConvoyError('OutputInvalid', {
         value,
-        formats: 'table, wide, json, yaml, junit, name or jsonpath={.items[*].name}',
+        formats: 'table, wide, tree, json, yaml, junit, name or jsonpath={.items[*].name}',
       });
   }
 }

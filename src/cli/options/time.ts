@@ -38,11 +38,13 @@ export function parseTime(flag: string, value: string): number {
   return time;
 }
 
-/** Parses `--deadline` to ms. Throws DurationInvalid. */
-export function parseDeadlineFlag(value: string, command: string): number {
-  const deadline = parseDeadline(value);
-  if (typeof deadline === 'number') return deadline;
-  throw new ConvoyError('DurationInvalid', { reason: `--${deadline.problem}`, command });
+/** Matches the default `progressDeadlineSeconds` of a Deployment. */
+const DEFAULT_DEADLINE = '10m';
+
+/** Parses `--deadline` to ms. Returns undefined (no deadline) for 0. Throws DurationInvalid. */
+export function parseDeadlineFlag(value: string | undefined, command: string): number | undefined {
+  const text = value ?? DEFAULT_DEADLINE;
+  return ZERO_DURATION.test(text) ? undefined : parseDuration('--deadline', text, command);
 }
 
 /** The parsed `--now` and `--deadline` flags. */
@@ -50,7 +52,7 @@ export interface AssessmentTime {
   /** Unix time (ms). */
   readonly now: number;
   /** Progress deadline (ms). If unset, elapsed time never makes an object Degraded. */
-  readonly deadline?: number;
+  readonly deadline?: number | undefined;
 }
 
 /** Parses a duration flag to ms. Throws DurationInvalid. */

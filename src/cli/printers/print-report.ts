@@ -2,6 +2,7 @@ import { terminalSafeJson } from '../../core/errors/index.ts';
 import { assertNever } from '../../core/object/assert-never.ts';
 import { splitApiVersion } from '../../core/object/fields.ts';
 import type { OutputFormat } from '../options/output.ts';
+import type { ProblemInput } from '../problems.ts';
 import type { HealthReport } from '../report.ts';
 import { printTable } from './table.ts';
 
@@ -15,12 +16,19 @@ function printNames({ items }: HealthReport): string {
   return lines.map((line) => `${line}\n`).join('');
 }
 
-/** Formats the report. The YAML, JUnit and JSONPath printers are loaded lazily. */
-export async function printReport(report: HealthReport, format: OutputFormat, colour: boolean): Promise<string> {
+/** Formats the report. Loads the larger printers lazily, and calls `objects` only for a tree. */
+export async function printReport(
+  report: HealthReport,
+  format: OutputFormat,
+  colour: boolean,
+  objects: () => ProblemInput,
+): Promise<string> {
   switch (format.kind) {
     case 'table':
     case 'wide':
       return printTable(report, { wide: format.kind === 'wide', colour });
+    case 'tree':
+      return (await import('./tree.ts')).printTree(report, objects(), colour);
     case 'json':
       return `${terminalSafeJson(JSON.stringify(report, null, 2))}\n`;
     case 'yaml':

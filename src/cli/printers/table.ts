@@ -61,7 +61,8 @@ export function colourOf(state: HealthState): string {
   return `${COLOUR[state]}${state}${PLAIN}`;
 }
 
-function inColour(line: string): string {
+/** Colours the state at the start of a line. */
+export function inColour(line: string): string {
   const state = STATES_WORST_FIRST.find((candidate) => line.startsWith(candidate));
   return state === undefined ? line : `${colourOf(state)}${line.slice(state.length)}`;
 }

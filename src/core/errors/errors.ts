@@ -130,11 +130,6 @@ export const ERRORS = {
     hint: 'pass a GlobalHealthRuleSet, a HealthRuleSet, a k0rdent rule ConfigMap, a rule.yaml or a directory containing them',
   },
   RuleSetInvalid: { ...unreadable, message: '{path} {reason}', hint: 'fix the rule set' },
-  FileMissing: {
-    ...usage,
-    message: '-f FILE is required',
-    hint: 'pass a file, a directory or - for stdin: kubectl get all -o yaml | convoy {command} -f -',
-  },
   UnknownCommand: { ...usage, message: 'unknown command "{name}"', hint: '{hint}' },
   UnknownFlag: { ...usage, message: 'unknown flag {name}', hint: '{hint}' },
   FlagValueMissing: { ...usage, message: 'flag {name} requires a value', hint: 'see `convoy {command} --help`' },
@@ -283,6 +278,7 @@ export const ERRORS = {
     message: '{named} cannot be used with -f',
     hint: 'remove one of them',
   },
+  ObjectNotFound: { ...usage, httpStatus: 404, message: '{what}', hint: 'check the name, -n and --context' },
   KindNotServed: {
     ...usage,
     httpStatus: 404,

@@ -4,15 +4,15 @@ import { ObjectIndex } from '../object/object-index.ts';
 import { assessObject } from './assess.ts';
 import { containsCause, findCause, wantsCause } from './cause.ts';
 import type { CompiledRules } from './compile.ts';
-import { lastTransitionOf } from './deadline.ts';
 import type { RelatedLookup } from './evaluate-rule.ts';
+import { failureStartOf } from './failure-start.ts';
 import type { Assessment, Verdict } from './verdict.ts';
 
 export interface AssessObjectsOptions {
   /** Unix time in ms. */
   readonly now: number;
-  /** Deadline (ms), counted from `lastTransitionOf` the object. If unset, time alone never makes it Degraded. */
-  readonly deadline?: number;
+  /** Deadline (ms), counted from `failureStartOf` the object. If unset, time alone never makes it Degraded. */
+  readonly deadline?: number | undefined;
   readonly failFast: boolean;
   /** Objects that are only looked up, not assessed: owned objects, related objects and Events. */
   readonly context?: readonly KubernetesObject[];
@@ -30,7 +30,7 @@ export function assessObjects(
   const { context = [] } = options;
   const index = new ObjectIndex(context.length === 0 ? objects : [...context, ...objects]);
   return objects.map((object, position) => {
-    const since = options.deadline === undefined ? undefined : lastTransitionOf(object);
+    const since = options.deadline === undefined ? undefined : failureStartOf(object, index);
     const { verdict, firstUnhealthy } = assessObject({
       ...options,
       object,

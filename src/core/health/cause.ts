@@ -207,7 +207,7 @@ function warningOf([object, ...below]: readonly KubernetesObject[], index: Objec
 }
 
 /** Reports whether the object is a ready or succeeded Pod, whose earlier warnings no longer matter. */
-function isHealthyPod(object: KubernetesObject): boolean {
+export function isHealthyPod(object: KubernetesObject): boolean {
   if (object['kind'] !== 'Pod') return false;
   const status = asMap(object['status']);
   const isReady = (condition: unknown): boolean =>

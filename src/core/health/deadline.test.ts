@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { failingSince, lastTransitionOf, parseDeadline, remaining } from './deadline.ts';
+import { failingSince, parseDeadline, remaining } from './deadline.ts';
 
 describe('parseDeadline', () => {
   it.each([
@@ -34,17 +34,5 @@ describe('the deadline of a failing object', () => {
 
   it('never expires if unset', () => {
     expect(remaining({ now: 100, firstUnhealthy: 0 })).toBeUndefined();
-  });
-
-  it('starts at the newest transition of an object in a file, or else at its creation', () => {
-    const metadata = { creationTimestamp: '2026-01-01T00:00:00Z' };
-    const conditions = [
-      { type: 'A', lastTransitionTime: '2026-01-01T02:00:00Z' },
-      { type: 'B', lastTransitionTime: '2026-01-01T03:00:00Z' },
-      { type: 'C', lastTransitionTime: null },
-    ];
-    expect(lastTransitionOf({ metadata, status: { conditions } })).toBe(Date.parse('2026-01-01T03:00:00Z'));
-    expect(lastTransitionOf({ metadata, status: { conditions: 'none' } })).toBe(Date.parse('2026-01-01T00:00:00Z'));
-    expect(lastTransitionOf({ metadata: null })).toBeUndefined();
   });
 });

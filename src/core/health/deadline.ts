@@ -1,6 +1,3 @@
-import { asList, asMap, asTime, field } from '../object/fields.ts';
-import type { KubernetesObject } from '../object/kubernetes-object.ts';
-
 const UNITS: Readonly<Record<string, number>> = {
   h: 3_600_000,
   m: 60_000,
@@ -44,17 +41,4 @@ export function failingSince(clock: DeadlineClock): number {
 /** Returns the ms until the deadline: 0 or less if it has passed, undefined if there is none. */
 export function remaining(clock: DeadlineClock): number | undefined {
   return clock.deadline === undefined ? undefined : failingSince(clock) + clock.deadline - clock.now;
-}
-
-/**
- * Returns the newest lastTransitionTime of an object's conditions, or else its creationTimestamp. The deadline of an
- * object read from a file starts at this time.
- */
-export function lastTransitionOf(object: KubernetesObject): number | undefined {
-  let newest: number | undefined;
-  for (const condition of asList(field(asMap(object['status']), 'conditions'))) {
-    const time = asTime(field(condition, 'lastTransitionTime'));
-    if (time !== undefined && (newest === undefined || time > newest)) newest = time;
-  }
-  return newest ?? asTime(field(object['metadata'], 'creationTimestamp'));
 }

@@ -11,6 +11,7 @@ export const STATUS_TABLE: ReadonlyMap<string, 'none' | 'written'> = new Map([
   ['argoproj.io/WorkflowTemplate', 'none'],
   ['cilium.io/CiliumClusterwideNetworkPolicy', 'none'],
   ['cilium.io/CiliumNetworkPolicy', 'none'],
+  ['convoy.kumodo.io/ReleaseInventory', 'none'],
   ['crd.projectcalico.org/BGPConfiguration', 'none'],
   ['crd.projectcalico.org/BGPFilter', 'none'],
   ['crd.projectcalico.org/BGPPeer', 'none'],

@@ -1,5 +1,6 @@
 import type { Command } from 'commander';
 import type { AddCommand, CommandContext } from '../../command-context.ts';
+import { withRequestFlags } from '../../options/cluster-flags.ts';
 import { collect } from '../../options/collect.ts';
 import type { EvalFlags } from './run-eval.ts';
 import type { ExplainFlags } from './run-explain.ts';
@@ -10,6 +11,7 @@ import type { ListFlags } from './run-list.ts';
 import type { TestFlags } from './run-test.ts';
 
 const RULES_HELP = 'rule set, rule ConfigMap or rule directory to add; may be repeated';
+const NAMESPACE_HELP = 'filter by namespace (default without -f: from the current context)';
 const NOW_HELP = 'assess health as of this RFC 3339 time (default: the current time)';
 
 /** Registers `convoy rules`. */
@@ -91,49 +93,60 @@ function addTest(rules: Command, context: CommandContext): void {
 }
 
 function addEval(rules: Command, context: CommandContext): void {
-  rules
+  const command = rules
     .command('eval')
     .summary('Evaluate a CEL expression against an object')
     .description(
       'Evaluate a CEL expression with the variables available to rules: object (self, obj), apiVersion, kind,\n' +
         'metadata, spec, status, data, conditions, now, params.\n\n' +
-        "  kubectl get deploy web -o yaml | convoy rules eval -f - 'status.?readyReplicas.orValue(0)'",
+        "  convoy rules eval 'status.?readyReplicas.orValue(0)' deploy/web\n" +
+        "  convoy rules eval 'spec.replicas' -f deployment.yaml",
     )
     .argument('<expression>', 'CEL')
-    .argument('[object]', 'KIND/NAME, if the input contains several objects')
-    .option('-f, --filename <path>', 'file with the object, or - for stdin (default: an empty object)')
+    .argument('[object]', 'KIND/NAME in the cluster, or in the file (default without -f: an empty object)')
+    .option('-f, --filename <path>', 'file with the object, or - for stdin')
+    .option('-n, --namespace <name>', NAMESPACE_HELP)
     .option('--now <time>', 'value of the variable now, in RFC 3339 (default: the current time)')
     .option('--cost-limit <units>', 'CEL cost limit (default: 1000000, as for a rule)')
     .option('--explain', 'show the value of each sub-expression')
-    .option('-o, --output <format>', 'text (the value) or json (with type and cost)', 'text')
-    .addHelpText('after', '\nExit codes: 0 success, 1 evaluation error, 2 compile error, invalid usage or input.')
+    .option('-o, --output <format>', 'text (the value) or json (with type and cost)', 'text');
+  withRequestFlags(command)
+    .addHelpText(
+      'after',
+      '\nExit codes: 0 success, 1 evaluation error, 2 compile error, invalid usage or input,\n3 cannot read from the cluster.',
+    )
     .action(async (expression: string, name: string | undefined, flags: EvalFlags) => {
       const { runEval } = await import('./run-eval.ts');
-      context.exit(await runEval(expression, name, flags, context.io));
+      context.exit(await runEval(expression, name, flags, context));
     });
 }
 
 function addExplain(rules: Command, context: CommandContext): void {
-  rules
+  const command = rules
     .command('explain')
     .summary('Explain how the rules reached a verdict')
     .description(
       'Explain the verdict of the named object, or of every unhealthy object: show the deciding\n' +
         'sub-expression and its values.\n\n' +
+        '  convoy rules explain deploy/web -n shop\n' +
         '  convoy rules explain -f cluster-dump.yaml deploy/web',
     )
-    .argument('[object]', 'KIND/NAME')
-    .requiredOption('-f, --filename <path>', 'file, directory or - for stdin; may be repeated', collect)
-    .option('-n, --namespace <name>', 'filter by namespace')
+    .argument('[object]', 'KIND/NAME or KIND in the cluster, or KIND/NAME in the files')
+    .option('-f, --filename <path>', 'file, directory or - for stdin; may be repeated', collect)
+    .option('-n, --namespace <name>', NAMESPACE_HELP)
     .option('--rule <name>', 'explain only this rule: NAME or SET#NAME')
     .option('--rules <path>', RULES_HELP, collect)
     .option('--now <time>', NOW_HELP)
     .option('--deadline <duration>', 'same as `convoy health --deadline`')
-    .option('-o, --output <format>', 'text or json (the evaluation tree)', 'text')
-    .addHelpText('after', '\nExit codes: 0 success, even if objects are unhealthy, 2 invalid usage or input.')
+    .option('-o, --output <format>', 'text or json (the evaluation tree)', 'text');
+  withRequestFlags(command)
+    .addHelpText(
+      'after',
+      '\nExit codes: 0 success, even if objects are unhealthy, 2 invalid usage or input,\n3 cannot read from the cluster.',
+    )
     .action(async (name: string | undefined, flags: ExplainFlags) => {
       const { runExplain } = await import('./run-explain.ts');
-      context.exit(await runExplain(name, flags, context.io));
+      context.exit(await runExplain(name, flags, context));
     });
 }
 

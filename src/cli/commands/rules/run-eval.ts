@@ -1,18 +1,20 @@
 import { ConvoyError } from '../../../core/errors/index.ts';
 import { type ExpressionResult, evaluateExpression } from '../../../core/health/evaluate-expression.ts';
+import type { KubernetesObject } from '../../../core/object/kubernetes-object.ts';
+import type { CommandContext } from '../../command-context.ts';
 import { EXIT } from '../../exit-code.ts';
 import type { CliIo } from '../../io.ts';
 import { chooseOutput } from '../../options/choose-output.ts';
+import { type ClusterFlags, rejectLiveFlags } from '../../options/cluster-flags.ts';
 import { parseTime } from '../../options/time.ts';
 import { explainedExpression } from '../../printers/explained-expression.ts';
 import { printJsonValue } from '../../printers/json-value.ts';
 import { readObjects } from '../../read-inputs.ts';
 import { failWithProblems, useColour } from '../../terminal.ts';
-import { selectOneObject } from './select-objects.ts';
+import { objectsInNamespace, selectOneObject } from './select-objects.ts';
 
 /** Raw flags of `rules eval`. */
-export interface EvalFlags {
-  /** Without it the expression is evaluated on an empty object. */
+export interface EvalFlags extends ClusterFlags {
   readonly filename?: string;
   readonly now?: string;
   readonly costLimit?: string;
@@ -20,7 +22,21 @@ export interface EvalFlags {
   readonly output: string;
 }
 
-const NOTHING = { objects: [], problems: [] } as const;
+/** Returns the object from the file or the cluster, or an empty one if none is given. Returns an exit code for an invalid file. */
+async function readObject(
+  name: string | undefined,
+  flags: EvalFlags,
+  context: CommandContext,
+): Promise<KubernetesObject | number> {
+  if (flags.filename === undefined) {
+    return name === undefined ? {} : (await import('./live-objects.ts')).getLiveObject(name, flags, context);
+  }
+  rejectLiveFlags([], flags);
+  const { objects, problems } = await readObjects([flags.filename], context.io.files);
+  if (problems.length > 0) return failWithProblems(context.io, problems);
+  const all = objects.map(({ object }) => object);
+  return selectOneObject(objectsInNamespace(all, flags.namespace), name);
+}
 
 /** Reads `--cost-limit`. Throws UsageInvalid. */
 function costLimitOf(value: string): number {
@@ -39,22 +55,16 @@ export async function runEval(
   expression: string,
   name: string | undefined,
   flags: EvalFlags,
-  io: CliIo,
+  context: CommandContext,
 ): Promise<number> {
+  const { io } = context;
   const format = chooseOutput(flags.output, ['text', 'json']);
   const options = {
     now: flags.now === undefined ? io.now() : parseTime('--now', flags.now),
     ...(flags.costLimit === undefined ? {} : { costLimit: costLimitOf(flags.costLimit) }),
   };
-  const { objects, problems } = flags.filename === undefined ? NOTHING : await readObjects([flags.filename], io.files);
-  if (problems.length > 0) return failWithProblems(io, problems);
-  const object =
-    flags.filename === undefined
-      ? {}
-      : selectOneObject(
-          objects.map((one) => one.object),
-          name,
-        );
+  const object = await readObject(name, flags, context);
+  if (typeof object === 'number') return object;
   const result = evaluateExpression(expression, object, options);
   if (result.outcome === 'refused') {
     await io.err(result.issues.map((issue) => `${issue}\n`).join(''));

@@ -11,21 +11,22 @@ import {
 import { asString, refOf } from '../../../core/object/fields.ts';
 import type { KubernetesObject } from '../../../core/object/kubernetes-object.ts';
 import { ObjectIndex } from '../../../core/object/object-index.ts';
+import type { CommandContext } from '../../command-context.ts';
 import { EXIT } from '../../exit-code.ts';
-import type { CliIo } from '../../io.ts';
 import { chooseOutput } from '../../options/choose-output.ts';
-import { parseDeadlineFlag, parseTime } from '../../options/time.ts';
+import { type ClusterFlags, rejectLiveFlags } from '../../options/cluster-flags.ts';
+import { type AssessmentTime, parseDeadlineFlag, parseTime } from '../../options/time.ts';
 import { type ExplainedObject, explanationJson, explanationLines } from '../../printers/explanation.ts';
 import { printJsonValue } from '../../printers/json-value.ts';
 import { readObjects } from '../../read-inputs.ts';
 import { builtInSets, loadRuleSets } from '../../rule-sets.ts';
 import { failWithProblems, useColour } from '../../terminal.ts';
-import { nameOf, objectsNamed, titleOf } from './select-objects.ts';
+import { throwUsageError } from '../../usage-error.ts';
+import { nameOf, objectsInNamespace, objectsNamed, titleOf } from './select-objects.ts';
 
 /** Raw flags of `rules explain`. */
-export interface ExplainFlags {
-  readonly filename: readonly string[];
-  readonly namespace?: string;
+export interface ExplainFlags extends ClusterFlags {
+  readonly filename?: readonly string[];
   readonly rule?: string;
   readonly rules?: readonly string[];
   readonly now?: string;
@@ -58,28 +59,49 @@ function worthExplaining(assessed: readonly Assessed[]): readonly Assessed[] {
   return assessed.length === 1 ? assessed : assessed.filter(({ verdict }) => verdict.state !== 'Healthy');
 }
 
+/** Assesses the selected objects of the files or the cluster. Returns an exit code for invalid files. */
+async function assessInput(
+  name: string | undefined,
+  flags: ExplainFlags,
+  context: CommandContext,
+  policy: { readonly rules: CompiledRules; readonly time: AssessmentTime },
+): Promise<{ readonly assessed: readonly Assessed[]; readonly context: readonly KubernetesObject[] } | number> {
+  if (flags.filename === undefined) {
+    if (name === undefined)
+      throwUsageError('no object specified', 'name one in the cluster, such as deploy/web, or pass a file with -f');
+    return (await import('./live-objects.ts')).assessLiveObjects(name, flags, context, policy);
+  }
+  rejectLiveFlags([], flags);
+  const input = await readObjects(flags.filename, context.io.files);
+  if (input.problems.length > 0) return failWithProblems(context.io, input.problems);
+  const objects = input.objects.map(({ object }) => object);
+  const inNamespace = objectsInNamespace(objects, flags.namespace);
+  const named = new Set(name === undefined ? inNamespace : objectsNamed(inNamespace, name));
+  const assessed = assessObjects(objects, policy.rules, { ...policy.time, failFast: true });
+  return { assessed: assessed.filter(({ object }) => named.has(object)), context: objects };
+}
+
 /** Explains verdicts. Returns the exit code, which is 0 for any verdict. Throws a ConvoyError for invalid flags. */
-export async function runExplain(name: string | undefined, flags: ExplainFlags, io: CliIo): Promise<number> {
+export async function runExplain(
+  name: string | undefined,
+  flags: ExplainFlags,
+  context: CommandContext,
+): Promise<number> {
+  const { io } = context;
   const format = chooseOutput(flags.output, ['text', 'json']);
   const now = flags.now === undefined ? io.now() : parseTime('--now', flags.now);
-  const deadline = flags.deadline === undefined ? {} : { deadline: parseDeadlineFlag(flags.deadline, 'rules explain') };
+  const deadline = parseDeadlineFlag(flags.deadline, 'rules explain');
   const sets = await loadRuleSets(flags.rules ?? [], await builtInSets(), io);
   if (typeof sets === 'number') return sets;
-  const input = await readObjects(flags.filename, io.files);
-  if (input.problems.length > 0) return failWithProblems(io, input.problems);
-
-  const objects = input.objects.map(({ object }) => object);
-  const inNamespace = objects.filter(
-    (object) => flags.namespace === undefined || refOf(object).namespace === flags.namespace,
-  );
-  const named = new Set(name === undefined ? inNamespace : objectsNamed(inNamespace, name));
   const rules = compileRuleSets(sets);
-  if (flags.rule !== undefined) checkRule(flags.rule, [...named], rules);
-  const assessed = assessObjects(objects, rules, { now, ...deadline, failFast: true }).filter(({ object }) =>
-    named.has(object),
-  );
-  const chosen = name === undefined ? worthExplaining(assessed) : assessed;
-  const index = new ObjectIndex(objects);
+  const input = await assessInput(name, flags, context, { rules, time: { now, deadline } });
+  if (typeof input === 'number') return input;
+
+  const { assessed } = input;
+  const objects = assessed.map(({ object }) => object);
+  if (flags.rule !== undefined) checkRule(flags.rule, objects, rules);
+  const chosen = name?.includes('/') ? assessed : worthExplaining(assessed);
+  const index = new ObjectIndex([...objects, ...input.context]);
   const explained = chosen.map(({ object, verdict }): ExplainedObject => {
     const related = relatedAmong(index, refOf(object).namespace);
     const rule = flags.rule === undefined ? {} : { rule: flags.rule };

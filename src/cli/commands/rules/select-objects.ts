@@ -61,3 +61,11 @@ export function selectOneObject(objects: readonly KubernetesObject[], word: stri
       : { reason: `the input contains several objects named ${word}`, hint: 'pass only one of them' },
   );
 }
+
+/** Returns the objects that `-n` selects: all, if it isn't set. */
+export function objectsInNamespace(
+  objects: readonly KubernetesObject[],
+  namespace: string | undefined,
+): readonly KubernetesObject[] {
+  return objects.filter((object) => namespace === undefined || refOf(object).namespace === namespace);
+}

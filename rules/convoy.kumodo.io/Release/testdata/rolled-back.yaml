@@ -1,0 +1,25 @@
+apiVersion: convoy.kumodo.io/v1alpha1
+kind: Release
+metadata:
+  name: shop
+  namespace: shop
+  generation: 2
+  creationTimestamp: "2026-03-02T09:00:00Z"
+spec:
+  source: {configMap: {name: shop}}
+  healthAssessment: {}
+status:
+  observedGeneration: 2
+  conditions:
+    - type: Ready
+      status: "False"
+      reason: RolledBack
+      message: '1.1.0 runs instead'
+      observedGeneration: 2
+      lastTransitionTime: "2026-03-02T09:58:00Z"
+    - type: Healthy
+      status: "True"
+      reason: Healthy
+      message: '2 resources healthy'
+      observedGeneration: 2
+      lastTransitionTime: "2026-03-02T09:58:00Z"
