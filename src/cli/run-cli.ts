@@ -2,6 +2,7 @@ import { Command, CommanderError } from 'commander';
 import { ConvoyError, terminalSafe } from '../core/errors/index.ts';
 import type { CliDependencies, CommandContext } from './command-context.ts';
 import { COMMANDS } from './commands/index.ts';
+import type { CandidateSource } from './completion/lookup.ts';
 import { EXIT } from './exit-code.ts';
 import type { CliIo } from './io.ts';
 
@@ -107,7 +108,9 @@ export async function runCli(rawIo: CliIo, dependencies: CliDependencies): Promi
   const [first, ...rest] = io.args;
   if (first === '__complete' || first === '__completeNoDesc') {
     const { complete } = await import('./completion/complete.ts');
-    await io.out(await complete(program, rest, first === '__complete', context));
+    const source: CandidateSource = async (lookup, flags) =>
+      (await import('./commands/completion-lookup.ts')).lookUp(lookup, flags, context);
+    await io.out(await complete(program, rest, first === '__complete', source));
     return EXIT.ok;
   }
   const args = helpAsFlag(program, splitShortFlags(io.args));

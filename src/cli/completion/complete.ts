@@ -1,7 +1,6 @@
 import type { Command, Option } from 'commander';
-import type { CommandContext } from '../command-context.ts';
 import { OUTPUT_FORMATS } from '../options/output.ts';
-import type { Candidate, Lookup } from './look-up.ts';
+import type { Candidate, CandidateSource, Lookup } from './lookup.ts';
 import { SHELLS } from './scripts.ts';
 import { completeTarget, completeTypeAndName, type FindCandidates } from './targets.ts';
 
@@ -74,11 +73,8 @@ async function kinds(typed: string): Promise<Candidates> {
 
 /** Commands whose arguments are names of objects. */
 const NAMED: readonly (readonly [RegExp, Lookup])[] = [
-  [
-    /^release (?:get|health|history|diff|sync|rollback|suspend|resume)$/,
-    { of: 'objects', type: 'releases.convoy.kumodo.io' },
-  ],
-  [/^service (?:verify|explain)$/, { of: 'objects', type: 'servicesets.k0rdent.mirantis.com' }],
+  [/^release (?:get|health|history|diff|sync|rollback|suspend|resume)$/, { of: 'releases' }],
+  [/^service (?:verify|explain)$/, { of: 'serviceSets' }],
   [/^recovery (?!list$)/, { of: 'apps' }],
 ];
 
@@ -230,11 +226,10 @@ export async function complete(
   program: Command,
   typedWords: readonly string[],
   descriptions: boolean,
-  context: CommandContext,
+  source: CandidateSource,
 ): Promise<string> {
   const position = parseWords(program, typedWords.slice(0, -1));
-  const find: FindCandidates = async (lookup) =>
-    (await import('./look-up.ts')).lookUp(lookup, position.values, context);
+  const find: FindCandidates = (lookup) => source(lookup, position.values);
   const { candidates, typed } = await candidatesFor(position, typedWords.at(-1) ?? '', find);
   const all = candidates.directive === DIRECTIVE.extensions;
   const matching = candidates.values.filter(({ value }) => all || value.startsWith(typed));

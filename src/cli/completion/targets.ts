@@ -1,4 +1,4 @@
-import type { Candidate, Lookup } from './look-up.ts';
+import type { Candidate, Lookup } from './lookup.ts';
 
 /** Looks up candidates, using the connection flags typed so far. */
 export type FindCandidates = (lookup: Lookup) => Promise<readonly Candidate[]>;

@@ -1,13 +1,15 @@
+import { SERVICE_SETS } from '../../controllers/services/kinds.ts';
 import { RELEASES } from '../../core/api/index.ts';
 import { plainLine } from '../../core/errors/index.ts';
 import { assertNever } from '../../core/object/assert-never.ts';
 import { refOf } from '../../core/object/fields.ts';
 import type { ResourcePath, ResourceType } from '../../ports/cluster.ts';
 import type { CommandContext } from '../command-context.ts';
-import { parseRelease, shortRender } from '../commands/release/read-release.ts';
+import type { Candidate, ClusterLookup, Lookup, TypedFlags } from '../completion/lookup.ts';
 import type { ClusterConnection } from '../live/connection.ts';
 import { withRequestTimeout } from '../live/request-timeout.ts';
 import type { ConfigOverrides } from '../options/cluster-flags.ts';
+import { parseRelease, shortRender } from './release/read-release.ts';
 
 /** Timeout (ms) of a whole lookup, including credentials, discovery and all pages; the user is waiting at the prompt. */
 const COMPLETION_TIMEOUT = 2_000;
@@ -16,23 +18,6 @@ const COMPLETION_TIMEOUT = 2_000;
 const SHELL_SAFE = /^\w[\w.:@/+-]*$/;
 
 const NAMESPACES = { group: '', version: 'v1', resource: 'namespaces' };
-
-export interface Candidate {
-  readonly value: string;
-  readonly description?: string;
-}
-
-type ClusterLookup =
-  | { readonly of: 'types' | 'namespaces' }
-  /** `type` is any name that kubectl accepts. */
-  | { readonly of: 'objects'; readonly type: string }
-  | { readonly of: 'renders'; readonly release: string };
-
-/** A request for candidates from the cluster, the kubeconfig or the recovery API. */
-export type Lookup = ClusterLookup | { readonly of: 'contexts' } | { readonly of: 'apps' };
-
-/** Values of the flags typed so far, by their long names. */
-type TypedFlags = ReadonlyMap<string, string>;
 
 /** Returns the candidates of a lookup. Returns none on a timeout or any error, because completion can't show errors. */
 export async function lookUp(
@@ -45,8 +30,7 @@ export async function lookUp(
 }
 
 async function read(lookup: Lookup, flags: TypedFlags, context: CommandContext): Promise<readonly Candidate[]> {
-  if (lookup.of === 'apps')
-    return sorted(await (await import('../commands/recovery/run-list.ts')).appNames(flags, context));
+  if (lookup.of === 'apps') return sorted(await (await import('./recovery/run-list.ts')).appNames(flags, context));
   if (lookup.of === 'contexts') return sorted(await context.kubeconfigContexts(overridesOf(flags)));
   const connection = await context.connectCluster(overridesOf(flags), { quiet: true });
   try {
@@ -72,6 +56,10 @@ async function readCluster(lookup: ClusterLookup, connection: ClusterConnection)
       return sorted(typeNames(await cluster.discovery.all()));
     case 'namespaces':
       return listNames(connection, { type: NAMESPACES, namespace: '' });
+    case 'releases':
+      return listNames(connection, { type: RELEASES, namespace });
+    case 'serviceSets':
+      return listNames(connection, { type: SERVICE_SETS, namespace });
     case 'objects': {
       const type = await cluster.discovery.find(lookup.type);
       return type === undefined ? [] : listNames(connection, { type, namespace: type.namespaced ? namespace : '' });
