@@ -559,8 +559,8 @@ spec:
                                         default: values.yaml
                                       targetPath:
                                         description: >-
-                                          Sets this one value to the text of the key, e.g. `auth.password` or
-                                          `hosts[0].name`. A backslash escapes a dot.
+                                          Sets this one value from the key, as `helm --set` does, e.g. `auth.password`
+                                          or `hosts[0].name`. A backslash escapes a dot.
                                         type: string
                                         maxLength: 1024
                                         minLength: 1

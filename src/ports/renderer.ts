@@ -45,6 +45,34 @@ export interface Artifact {
   release(): void;
 }
 
+/** A chart's directory, and the fetched dependencies to add to its `charts`. */
+export interface Subchart {
+  readonly path: string;
+  readonly subcharts: readonly Subchart[];
+}
+
+export interface ChartInputsRequest extends Omit<Extract<RemoteSource, { kind: 'helm' }>, 'kind'> {
+  readonly chart: Artifact;
+  readonly credentials: {
+    readonly chart: SourceCredentials;
+    readonly values: SourceCredentials;
+    readonly dependencies: readonly { readonly url: string; readonly credentials: SourceCredentials }[];
+  };
+}
+
+/** The files that a chart needs besides its own. */
+export interface ChartInputs {
+  /** The `valueFiles` that exist, in order. They may be encrypted. */
+  readonly valueFiles: readonly { readonly name: string; readonly text: string }[];
+  /** Revision of `valuesRepo`, if set. */
+  readonly valuesRevision?: string | undefined;
+  /** Valid until `release` is called. */
+  readonly subcharts: readonly Subchart[];
+  /** Digests of all fetched dependencies. */
+  readonly digests: readonly string[];
+  release(): void;
+}
+
 /** A source could not be fetched or rendered. The message is one line with the problem, its location and a hint. */
 export class SourceError extends Error {
   override readonly name = 'SourceError';
@@ -98,6 +126,8 @@ export interface SourceFetcher {
     signal: AbortSignal,
     version?: SourceVersion,
   ): Promise<Artifact>;
+  /** Fetches the value files and the missing dependencies of a fetched chart. */
+  fetchChartInputs(request: ChartInputsRequest, signal: AbortSignal): Promise<ChartInputs>;
 }
 
 /** An object and its location in the source, for messages. */
@@ -111,7 +141,12 @@ export interface RenderedObject {
   readonly line: number;
 }
 
-export type RenderRequest =
+export type RenderRequest = RenderInput & {
+  /** The age identities that decrypt SOPS files. If unset, such files are rejected. */
+  readonly identities?: readonly string[] | undefined;
+};
+
+type RenderInput =
   /** Plain manifests from an inline or configMap source. */
   | { readonly kind: 'texts'; readonly files: readonly { readonly name: string; readonly text: string }[] }
   /** A directory with manifests or a kustomization, with an optional overlay. */
@@ -130,7 +165,12 @@ export type RenderRequest =
       readonly artifact: Artifact;
       readonly releaseName: string;
       readonly namespace: string;
-      /** Result of merging `valuesFrom` in order, then `values`. */
+      readonly subcharts?: ChartInputs['subcharts'];
+      readonly valueFiles?: ChartInputs['valueFiles'];
+      readonly skipCrds?: boolean | undefined;
+      /** Overlay for the chart's output. */
+      readonly kustomize?: ReleaseSpec['kustomize'];
+      /** Result of merging `valuesFrom` in order, then `values`. Overrides `valueFiles`. */
       readonly values: JsonMap;
       /** Whether any values come from Secrets. Errors then give only the template and line. */
       readonly secretValues: boolean;

@@ -206,3 +206,9 @@ export type ParseManifests = (
 
 /** Parses one YAML document. @throws Error if it is invalid. */
 export type ParseYaml = (text: string) => unknown;
+
+/**
+ * Returns the plaintext of a SOPS file, or undefined for any other content.
+ * @throws SourceError if the file can't be decrypted, or if the Release has no keys.
+ */
+export type Decrypt = (name: string, content: Uint8Array | string) => Promise<Uint8Array | string | undefined>;

@@ -2,6 +2,7 @@ import { isMap } from '../core/object/fields.ts';
 import type { KubernetesObject } from '../core/object/kubernetes-object.ts';
 import {
   type Artifact,
+  type ChartInputs,
   type RemoteSource,
   type RenderedObject,
   type Renderer,
@@ -34,12 +35,23 @@ export class FakeFetcher implements SourceFetcher {
   fetch: SourceFetcher['fetch'] = async (source): Promise<Artifact> => {
     this.fetched.push(source);
     if (this.content instanceof SourceError) throw this.content;
+    return { ...this.content, path: '/artifact', root: '/artifact', release: this.#hold() };
+  };
+
+  /** The next result of `fetchChartInputs`, or its error. */
+  chartInputs: Partial<ChartInputs> | SourceError = {};
+
+  fetchChartInputs: SourceFetcher['fetchChartInputs'] = async () => {
+    if (this.chartInputs instanceof SourceError) throw this.chartInputs;
+    return { valueFiles: [], subcharts: [], digests: [], ...this.chartInputs, release: this.#hold() };
+  };
+
+  #hold(): () => void {
     this.held += 1;
-    const release = (): void => {
+    return () => {
       this.held -= 1;
     };
-    return { ...this.content, path: '/artifact', root: '/artifact', release };
-  };
+  }
 }
 
 /** Parses inline manifests as JSON: an object or a list. Directories and charts render to the result of `chart`. */

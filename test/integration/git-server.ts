@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
-import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import type { KubernetesObject } from '../../src/core/object/kubernetes-object.ts';
 import { type Exchange, startHttpServer } from '../../src/testing/http-server/http-server.ts';
 
@@ -8,6 +8,8 @@ export interface GitServer {
   readonly url: string;
   /** Commits an object to `main` as the only manifest, and returns the revision. */
   commit(object: KubernetesObject): string;
+  /** Adds or replaces files on `main`, and returns the revision. */
+  commitFiles(files: Readonly<Record<string, string | Buffer>>): string;
   close(): Promise<void>;
 }
 
@@ -27,13 +29,16 @@ export async function startGitServer(folder: string, token?: string): Promise<Gi
       end();
     }
   };
-  const commit = (object: KubernetesObject): string => {
-    writeFileSync(join(folder, 'a.yaml'), JSON.stringify(object));
-    git('add a.yaml');
+  const commitFiles: GitServer['commitFiles'] = (files) => {
+    for (const [path, content] of Object.entries(files)) {
+      mkdirSync(dirname(join(folder, path)), { recursive: true });
+      writeFileSync(join(folder, path), content);
+    }
+    git(`add ${Object.keys(files).join(' ')}`);
     git('-c user.name=a -c user.email=a@example.com commit --allow-empty -m change');
     return `main@sha1:${String(git('rev-parse HEAD')).trim()}`;
   };
   git('init -b main');
   const { url, close } = await startHttpServer({ protocol: 'plain', handle });
-  return { url, commit, close };
+  return { url, commit: (object) => commitFiles({ 'a.yaml': JSON.stringify(object) }), commitFiles, close };
 }

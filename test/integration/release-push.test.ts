@@ -93,3 +93,11 @@ it('a push applies a new commit immediately, but repeats no attempt and ends nei
   await expect.poll(() => at(releases.store.get('default', 'shop'), 'spec', 'suspend'), PATIENT).toBe(true);
   expect(await push()).toBe(0);
 }, 120_000);
+
+it("a push to the repository of a chart's values requests a fetch", async () => {
+  const url = `${server.url}/acme/values`;
+  const spec = { source: { helm: { chart: 'a', repo: { url: `${server.url}/charts` }, valuesRepo: { url } } } };
+  await cluster.create(SHOP, { apiVersion: API_VERSION, kind: 'Release', metadata: { name: 'chart' }, spec });
+  await expect.poll(() => releases.store.get('default', 'chart'), PATIENT).toBeDefined();
+  expect(await pushHandler(cluster, releases)({ urls: [url], ref: undefined }, () => true)).toBe(1);
+});

@@ -15,6 +15,7 @@ import { installOwnCrds } from '../../src/testing/contracts/own-kinds.contract.t
 import { LAYER, startOciRegistry, type TestRegistry } from '../../src/testing/oci-registry.ts';
 import { tarGzip } from '../../src/testing/tar-archive.ts';
 import { connect } from './contract-target.ts';
+import { helmAndSopsContract } from './helm-and-sops.contract.ts';
 import { type RunningOperator, startOperator } from './running-operator.ts';
 
 const helm = toolPath('helm');
@@ -138,4 +139,8 @@ describe.skipIf(helm === undefined)('a Release from a chart', () => {
     await release('chart', { source: { helm: { ...chart, valuesFrom: [{ kind: 'Secret', name: 'shop-values' }] } } });
     await untilText('chart-config', 'from-a-secret');
   });
+});
+
+describe.skipIf(helm === undefined || kubectl === undefined)('Helm and SOPS', () => {
+  helmAndSopsContract(() => cluster, 'default');
 });

@@ -1,7 +1,9 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { generateIdentity } from 'age-encryption';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { sopsFile } from '../../src/adapters/renderers/sops/sops.fixture.ts';
 import { API_VERSION, RELEASES, SUBRESOURCES_GROUP, VERSION } from '../../src/core/api/index.ts';
 import type { JsonMap } from '../../src/core/object/fields.ts';
 import { CONFIG_MAPS, SECRETS } from '../../src/core/object/resource-types.ts';
@@ -10,6 +12,7 @@ import { startHttpServer, type TestHttpServer } from '../../src/testing/http-ser
 import { LAYER, startOciRegistry, type TestRegistry } from '../../src/testing/oci-registry.ts';
 import { tarGzip } from '../../src/testing/tar-archive.ts';
 import { startGitServer } from '../integration/git-server.ts';
+import { helmAndSopsContract } from '../integration/helm-and-sops.contract.ts';
 import { expectReleaseError, kubeconfig } from './hostile-release.ts';
 import { type InstalledConvoy, installConvoy } from './installed-convoy.ts';
 
@@ -25,8 +28,10 @@ let internal: TestHttpServer;
 beforeAll(async () => {
   registry = await startOciRegistry();
   internal = await startHttpServer({ protocol: 'plain', handle: (exchange) => exchange.text(200, CONFIG_MAP) });
+  // No tenant may use this key.
+  const env = { SOPS_AGE_KEY: sopsFile('test.agekey') };
   // The test registry is on localhost.
-  convoy = await installConvoy({ operator: ['--allow-local-addresses'] });
+  convoy = await installConvoy({ operator: ['--allow-local-addresses'], env });
   await convoy.tenant('mallory');
   const secret = (name: string, stringData: JsonMap, type = 'Opaque') => ({
     apiVersion: 'v1',
@@ -36,6 +41,8 @@ beforeAll(async () => {
     stringData,
   });
   await convoy.apply([secret('database', { 'values.yaml': 'dsn: hunter2' })], 'mallory');
+  await convoy.apply([secret('right-key', { 'a.agekey': sopsFile('test.agekey') })], 'mallory');
+  await convoy.apply([secret('wrong-key', { 'a.agekey': await generateIdentity() })], 'mallory');
 }, 45 * 60_000);
 afterAll(async () => {
   await convoy?.stop();
@@ -53,6 +60,40 @@ function chart(name: string, files: Readonly<Record<string, string | Buffer>>, m
   registry.push(`charts/${name}`, '1.0.0', [{ mediaType: CHART_LAYER, bytes: tarGzip(Object.fromEntries(all)) }]);
   return { source: { helm: { chart: name, version: '1.0.0', repo: { url: `${registry.url}/charts` }, ...more } } };
 }
+
+const keyIn = (name: string) => ({ decryption: { secretRef: { name } } });
+
+describe('Helm and SOPS', () => {
+  beforeAll(async () => void (await convoy.tenant('alice')), 60_000);
+  helmAndSopsContract(() => convoy.admin, 'alice');
+
+  it("uses neither the operator's key, nor another namespace's, nor a key service that the file names", async () => {
+    const services = `sops:
+    hc_vault: [{vault_address: "${internal.url}", engine_path: a, key_name: a, enc: a, created_at: "2020-01-01T00:00:00Z"}]`;
+    const source = folder('stolen', { 'a.yaml': sopsFile('secrets.yaml').replaceAll('sops:', services) });
+    await expectReleaseError(convoy, 'no-key', source, 'the Release has no keys');
+    await expectReleaseError(convoy, 'wrong-key', { ...source, ...keyIn('wrong-key') }, 'not for an identity');
+    await expectReleaseError(convoy, 'key-of-alice', { ...source, ...keyIn('sops-age') }, 'mallory/sops-age not found');
+    expect(internal.requests).toEqual([]);
+  });
+
+  it('keeps decrypted values and keys out of the status, Events and log', async () => {
+    const files = { 'templates/a.yaml': '{{ fail .Values.auth.password }}', 'a.yaml': sopsFile('values.yaml') };
+    const failing = { ...chart('sops-fail', files, { valueFiles: ['a.yaml'] }), ...keyIn('right-key') };
+    const patch = '- {op: copy, from: /data, path: /metadata/labels}';
+    const kustomize = { patches: [{ target: { kind: 'ConfigMap' }, patch }] };
+    const refused = {
+      ...folder('sops-label', { 'a.yaml': sopsFile('secrets.yaml') }),
+      kustomize,
+      ...keyIn('right-key'),
+    };
+    const outputs = [
+      await expectReleaseError(convoy, 'sops-fail', failing, 'templates/a.yaml:1 cannot be rendered'),
+      await expectReleaseError(convoy, 'sops-label', refused, '(Invalid: metadata.labels)'),
+    ];
+    expect(outputs.join()).not.toMatch(/hunter2|aHVudGVyM|AGE-SECRET-KEY/);
+  });
+});
 
 describe('remote references are not fetched', () => {
   it('from a Kustomize plugin', async () => {
@@ -104,10 +145,15 @@ describe('a Secret value is not exposed', () => {
   it.each([
     ['values', '.Values.dsn', { valuesFrom }],
     ['lookup', '(index (lookup "v1" "Secret" "mallory" "database").data "values.yaml" | b64dec | fromYaml).dsn', {}],
+    ['sops', '.Values.auth.password', { valueFiles: ['secrets.yaml'] }],
   ])('by the diff of a ConfigMap: %s', async (how, value, helm) => {
     const name = `diff-${how}`;
     const template = `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: ${name}}\ndata:\n  {{ ${value} }}: {{ ${value} }}\n`;
-    const spec = { ...chart(name, { 'templates/a.yaml': template }, helm), syncPolicy: { drift: { mode: 'Warn' } } };
+    const spec = {
+      ...chart(name, { 'templates/a.yaml': template, 'secrets.yaml': sopsFile('values.yaml') }, helm),
+      ...(how === 'sops' ? keyIn('right-key') : {}),
+      syncPolicy: { drift: { mode: 'Warn' } },
+    };
     await convoy.apply([{ apiVersion: API_VERSION, kind: 'Release', metadata: { name }, spec }], 'mallory');
     const path = { type: CONFIG_MAPS, namespace: 'mallory', name };
     const url = `/apis/${SUBRESOURCES_GROUP}/${VERSION}/namespaces/mallory/releases/${name}/diff`;

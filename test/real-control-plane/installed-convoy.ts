@@ -27,6 +27,8 @@ export interface InstallOptions {
   readonly install?: readonly string[];
   /** Operator flags in addition to those that `convoy install` prints. */
   readonly operator?: readonly string[];
+  /** Additional environment variables of the operator. */
+  readonly env?: Readonly<Record<string, string>>;
   /** Objects to apply before installing convoy. */
   readonly before?: readonly KubernetesObject[];
 }
@@ -131,6 +133,7 @@ export async function installConvoy(options: InstallOptions = {}): Promise<Insta
     const child = spawn(process.execPath, [MAIN, ...words], {
       stdio: ['ignore', 'ignore', 'pipe'],
       env: {
+        ...options.env,
         PATH: [TOOLS, process.env['PATH']].join(delimiter),
         HOME: folder,
         TMPDIR: folder,

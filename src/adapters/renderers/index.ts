@@ -29,6 +29,7 @@ import type { ResolvedRef } from './git/git-refs.ts';
 import { type ChartEntries, readIndexFile } from './helm/chart-index.ts';
 import { ChartRepositories, type ChartRepositoryOptions } from './helm/chart-repository.ts';
 import { ChartFetcher } from './helm/fetch-chart.ts';
+import { ChartInputsFetch } from './helm/fetch-chart-inputs.ts';
 import { OciFetcher } from './oci/fetch-oci.ts';
 import { openOciRepository } from './oci/oci-repository.ts';
 import { RenderProcess } from './process/render-process.ts';
@@ -119,12 +120,13 @@ function runStep<Result>(
 }
 
 type ReadIndex = ChartRepositoryOptions['readIndex'];
+type Readers = Pick<Sources, 'renderer' | 'parseYaml'> & { readonly readIndex: ReadIndex };
 
 function createFetcher(
   options: SourcesOptions,
   downloads: Downloads,
   scratch: Scratch,
-  readIndex: ReadIndex,
+  { readIndex, parseYaml: parseAnyYaml }: Readers,
 ): SourceFetcher {
   const { clock, folder, parseYaml, programs = {}, searchPath, proxy = {} } = options;
   const limits = { bytes: options.maxBytes ?? 256 * MIB, files: options.maxFiles ?? 50_000 };
@@ -185,10 +187,18 @@ function createFetcher(
       runStep(`fetching source.${source.kind}`, { clock, ms, signal }, (stop) =>
         fetch(source, credentials, stop, version),
       ),
+    fetchChartInputs: (request, signal) =>
+      runStep('fetching value files and dependencies', { clock, ms, signal }, (stop) => {
+        const charts = chartsAt(undefined);
+        const tools = { charts, fetchGit: git.fetch.bind(git), pickVersion, parseYaml: parseAnyYaml, maxBytes };
+        return new ChartInputsFetch(tools, request, stop).run();
+      }),
   };
 }
 
 async function isSmall(request: RenderRequest): Promise<boolean> {
+  // A file chooses how many key exchanges its decryption takes.
+  if (request.identities !== undefined) return false;
   if (request.kind === 'texts') return areSmall(request.files);
   const isPlain = request.kind === 'folder' && request.kustomize === undefined && request.path === '';
   // The render reports a directory that can't be read.
@@ -196,9 +206,7 @@ async function isSmall(request: RenderRequest): Promise<boolean> {
 }
 
 /** Creates the renderer and parsers for tenant input. Small inputs are handled in-process, others in a subprocess. */
-async function createReaders(
-  options: SourcesOptions,
-): Promise<Pick<Sources, 'renderer' | 'parseYaml'> & { readonly readIndex: ReadIndex }> {
+async function createReaders(options: SourcesOptions): Promise<Readers> {
   const { clock, folder, programs = {}, searchPath, renderCommand, parseYaml, withSlot = (work) => work() } = options;
   const settings = { folder, programs, searchPath, maxRenderBytes: options.maxRenderBytes ?? 16 * MIB };
   const inProcess = inProcessRenderer(options, settings);
@@ -234,10 +242,11 @@ export async function openSources(options: SourcesOptions): Promise<Sources> {
   const { folder, proxy, blockList } = options;
   const scratch = scratchIn(join(folder, 'scratch'));
   const downloads = new Downloads({ ...(proxy === undefined ? {} : { proxy }), blockList });
-  const { readIndex, ...readers } = await createReaders(options);
+  const readers = await createReaders(options);
   return {
-    fetcher: createFetcher(options, downloads, scratch, readIndex),
-    ...readers,
+    fetcher: createFetcher(options, downloads, scratch, readers),
+    renderer: readers.renderer,
+    parseYaml: readers.parseYaml,
     close: () => downloads.close(),
   };
 }

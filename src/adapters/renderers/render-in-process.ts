@@ -11,6 +11,7 @@ import { KustomizationBuilder } from './kustomize/build-kustomization.ts';
 import type { RenderSettings } from './process/messages.ts';
 import { runTask } from './process/run-task.ts';
 import { withLimits } from './programs/run-program.ts';
+import { decryptingParser, decryptorOf } from './sops/decryptor.ts';
 import { checkedPath, manifestsBelow, renderFolder } from './texts/render-folder.ts';
 import { renderTexts } from './texts/render-texts.ts';
 
@@ -30,21 +31,35 @@ export function inProcessRenderer(
   const { programs, searchPath, maxRenderBytes: maxBytes, folder } = settings;
   const { helm = 'helm', kubectl = 'kubectl' } = programs;
   const run = withLimits({ ...LIMITS, sharesProcessGroup: true });
-  const shared = { run, searchPath, scratch: scratchIn(join(folder, 'scratch')), parseManifests, maxBytes };
-  const charts = new ChartRenderer({ ...shared, program: helm, unpackInto: unpackingInto(unpack) });
-  const kustomizations = new KustomizationBuilder({ ...shared, program: kubectl, parseYaml, manifestsBelow });
+  const scratch = scratchIn(join(folder, 'scratch'));
   return async (request, signal) => {
+    const decrypt = decryptorOf(request.identities);
+    const parse = decryptingParser(parseManifests, decrypt);
+    const secretValues = request.identities !== undefined || (request.kind === 'chart' && request.secretValues);
+    const shared = { run, searchPath, scratch, parseManifests, decrypt, maxBytes };
+    const kustomizations = new KustomizationBuilder({
+      ...shared,
+      program: kubectl,
+      parseYaml,
+      manifestsBelow,
+      secretValues,
+    });
     switch (request.kind) {
       case 'texts':
-        return renderTexts(request.files, parseManifests, signal);
+        return renderTexts(request.files, parse, signal);
       case 'folder': {
         const { path: below } = request.artifact;
         const path = await checkedPath(below, request.path);
         if (await kustomizations.handles(request, path)) return kustomizations.build(request, path, signal);
-        return renderFolder({ folder: below, path, parse: parseManifests, maxBytes, signal });
+        return renderFolder({ folder: below, path, parse, maxBytes, signal });
       }
-      case 'chart':
-        return charts.render(request, signal);
+      case 'chart': {
+        const charts = new ChartRenderer({ ...shared, program: helm, unpackInto: unpackingInto(unpack) });
+        const objects = await charts.render({ ...request, secretValues }, signal);
+        return request.kustomize === undefined
+          ? objects
+          : kustomizations.postRender(objects, request.kustomize, signal);
+      }
       default:
         return assertNever(request);
     }

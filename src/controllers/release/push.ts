@@ -45,8 +45,8 @@ function shouldFetch(object: KubernetesObject, push: Push): boolean {
   const read = readRelease(object);
   if ('problem' in read) return false;
   const { spec, metadata } = read.value;
-  const source = gitSourceOf(spec);
-  return source !== undefined && !spec.suspend && metadata.deletionTimestamp === '' && isAffectedBy(source, push);
+  const sources = [gitSourceOf(spec), spec.source.helm?.valuesRepo].filter((source) => source !== undefined);
+  return !spec.suspend && metadata.deletionTimestamp === '' && sources.some((source) => isAffectedBy(source, push));
 }
 
 function shouldGenerate(object: KubernetesObject, push: Push): boolean {

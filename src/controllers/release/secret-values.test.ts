@@ -114,3 +114,39 @@ describe('the token of a ServiceAccount', () => {
     expect(harness.fetcher.fetched).toEqual([]);
   });
 });
+
+describe('SOPS', () => {
+  const ciphertext = 'ENC[AES256_GCM,data:a,iv:b,tag:c,type:str]';
+  const sops = { mac: ciphertext };
+  const stripped = { apiVersion: 'v1', kind: 'Secret', metadata: { name: 'a' } };
+
+  it.each<[string, KubernetesObject]>([
+    ['its metadata', { ...configMap('a'), sops }],
+    ['ciphertext in stringData', { ...stripped, stringData: { a: ciphertext } }],
+    ['encoded ciphertext', { ...stripped, data: { a: btoa(ciphertext) } }],
+  ])('an object with %s is not applied', async (_what, object) => {
+    harness.release([object]);
+    await harness.run();
+    expect(harness.conditions[0]).toBe('Ready=False RenderFailed');
+    expect(harness.readyMessage).toContain('inline: document 1 is still encrypted with SOPS');
+  });
+
+  it.each([
+    ['values', { values: { sops } }],
+    ['valuesFrom[0]', { valuesFrom }],
+  ])('encrypted %s is rejected', async (where, helm) => {
+    secret('values', { 'values.yaml': JSON.stringify({ sops }) });
+    harness.releaseOf({ source: { helm: { ...chart, ...helm } } });
+    await harness.run();
+    expect(harness.readyMessage).toContain(
+      `spec.source.helm.${where} is encrypted with SOPS; list the file in valueFiles`,
+    );
+  });
+
+  it('a plugin identity, or one under another key, is not used', async () => {
+    secret('keys', { 'a.agekey': '# AGE-SECRET-KEY-1A\nAGE-PLUGIN-SH-1A', 'keys.txt': 'AGE-SECRET-KEY-1A' });
+    harness.releaseOf({ source: { helm: chart }, decryption: { secretRef: { name: 'keys' } } });
+    await harness.run();
+    expect(harness.readyMessage).toContain('Secret keys has no age identity');
+  });
+});

@@ -224,6 +224,26 @@ describe('a source', () => {
     expect(harness.readyMessage).toContain('serves no Widget of example.com/v1');
   });
 
+  it('of a chart is rendered again only if its value files or dependencies change, and holds no files', async () => {
+    const { fetcher, renderer } = harness;
+    renderer.chart = () => [configMap('a')];
+    harness.releaseOf({ source: { helm: { chart: 'web', repo: { url: 'https://charts.example' } } } });
+    const rendersAfter = async (inputs: typeof fetcher.chartInputs) => {
+      fetcher.chartInputs = inputs;
+      await harness.run();
+      harness.sourceChanged();
+      expect(fetcher.held).toBe(0);
+      return renderer.renders;
+    };
+    const valueFiles = [{ name: 'a.yaml', text: 'a: 1' }];
+    expect(await rendersAfter({ valuesRevision: '1' })).toBe(1);
+    expect(await rendersAfter({ valuesRevision: '2' })).toBe(1);
+    expect(await rendersAfter({ valueFiles })).toBe(2);
+    expect(await rendersAfter({ valueFiles, digests: ['a'] })).toBe(3);
+    await rendersAfter(new SourceError('dependency db is gone', 'retry'));
+    expect(harness.readyMessage).toBe('dependency db is gone');
+  });
+
   it('of a chart merges valuesFrom and values, and reads Secrets without showing them', async () => {
     const secret = { password: 'correct-horse' };
     harness.create({

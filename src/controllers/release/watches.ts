@@ -25,7 +25,9 @@ export const RELEASE_INDEXES = {
       (one) => `${asString(field(one, 'namespace')) || namespaceOf(object)}/${asString(field(one, 'name'))}`,
     ),
   [BY_SOURCE]: (object: KubernetesObject) =>
-    sourceReferences(field(object['spec'], 'source')).map((name) => `${namespaceOf(object)}/${name}`),
+    sourceReferences(field(object['spec'], 'source'), field(object['spec'], 'decryption')).map(
+      (name) => `${namespaceOf(object)}/${name}`,
+    ),
   [BY_KUBECONFIG]: (object: KubernetesObject) => {
     const name = asString(field(field(field(object['status'], 'target'), 'secretRef'), 'name'));
     return name === '' ? [] : [`${namespaceOf(object)}/${name}`];

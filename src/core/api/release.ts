@@ -120,7 +120,7 @@ const source = object(
                 key: text('Key that holds the values as YAML.', { default: 'values.yaml' }),
                 targetPath: optional(
                   text(
-                    'Sets this one value to the text of the key, e.g. `auth.password` or `hosts[0].name`. A backslash escapes a dot.',
+                    'Sets this one value from the key, as `helm --set` does, e.g. `auth.password` or `hosts[0].name`. A backslash escapes a dot.',
                     { minLength: 1 },
                   ),
                 ),

@@ -77,3 +77,12 @@ it('a second failure within the same millisecond is a new incident with a new id
   expect(second?.incidentId).not.toBe(first?.incidentId);
   expect(second?.id).not.toBe(first?.id);
 });
+
+it("names the chart's commit, not that of its values", () => {
+  const revision = `${render('b').revision} with values ${render('c').revision}`;
+  const deployed = at('b', {
+    lastAttempted: { ...attempt('b'), revision, outcome: 'Succeeded' },
+    lastHealthy: { ...render('b'), revision },
+  });
+  expect(notificationsOf([deployed]).map(({ commit }) => commit?.sha[0])).toEqual(['b']);
+});

@@ -99,6 +99,7 @@ function eventsOf(release: Release, { state, render }: ReleaseOutcome, last: Not
 
 function commitOf({ spec }: Release, render: RenderId | undefined): Notification['commit'] {
   const repository = repositoryId(gitSourceOf(spec)?.url ?? '');
-  const sha = /(?:^|@)sha(?:1|256):([0-9a-f]{40,64})$/.exec(render?.revision ?? '')?.[1];
+  // The revision of a chart's values may follow.
+  const sha = /(?:^|@)sha(?:1|256):([0-9a-f]{40,64})(?: |$)/.exec(render?.revision ?? '')?.[1];
   return repository === undefined || sha === undefined ? undefined : { repository, sha };
 }

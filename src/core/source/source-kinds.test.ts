@@ -23,6 +23,10 @@ test.each([
     { helm: { repo: { secretRef: { name: 'a' } }, valuesFrom: [{ kind: 'ConfigMap', name: 'b' }] } },
     ['Secret/a', 'ConfigMap/b'],
   ],
+  [
+    { helm: { valuesRepo: { secretRef: { name: 'a' } }, dependencyRepos: [{ secretRef: { name: 'b' } }] } },
+    ['Secret/a', 'Secret/b'],
+  ],
   [{ helm: { valuesFrom: 7 } }, []],
   [null, []],
 ])('the references of %j', (source, references) => {

@@ -85,6 +85,8 @@ const SOURCE_KINDS: { readonly [Kind in SourceKind]: SourceKindEntry<SourceSpecs
     references: (helm) => [
       secretReference(field(helm, 'repo')),
       secretReference(field(field(helm, 'repo'), 'git')),
+      secretReference(field(helm, 'valuesRepo')),
+      ...asList(field(helm, 'dependencyRepos')).map(secretReference),
       ...asList(field(helm, 'valuesFrom')).map((from): Reference => [field(from, 'kind'), field(from, 'name')]),
     ],
   },
@@ -108,9 +110,10 @@ export function serverOf(source: Source): string | undefined {
   return /^[a-z0-9+.-]+:\/\/(?:[^@/]*@)?(?<server>[^/]+)/i.exec(url)?.groups?.['server']?.toLowerCase() ?? url;
 }
 
-/** Returns the Secrets and ConfigMaps that an unvalidated `spec.source` reads, as `Kind/name`. */
-export function sourceReferences(source: unknown): readonly string[] {
+/** Returns the Secrets and ConfigMaps that unvalidated `spec.source` and `spec.decryption` read, as `Kind/name`. */
+export function sourceReferences(source: unknown, decryption?: unknown): readonly string[] {
   return SOURCE_KIND_NAMES.flatMap((kind) => SOURCE_KINDS[kind].references(field(source, kind)))
+    .concat([secretReference(decryption)])
     .filter(([, name]) => typeof name === 'string')
     .map(([kind, name]) => `${kind}/${name}`);
 }

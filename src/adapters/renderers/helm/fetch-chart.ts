@@ -67,6 +67,11 @@ function hashed(stream: AsyncIterable<Uint8Array>): { all: AsyncIterable<Uint8Ar
   };
 }
 
+/** Returns the directory of a chart from the root of its Git repository. */
+export function chartPathOf({ chart, repo }: HelmSource): string {
+  return `${repo.git?.path ?? ''}/${chart}`.replace(/^\/+/, '');
+}
+
 /** Fetches charts from HTTP repositories, OCI registries and Git. */
 export class ChartFetcher {
   readonly #options: ChartFetcherOptions;
@@ -195,15 +200,15 @@ export class ChartFetcher {
   }
 
   async #fromGit(
-    { chart, version }: HelmSource,
+    source: HelmSource,
     git: GitSource,
     credentials: SourceCredentials,
     signal: AbortSignal,
   ): Promise<Artifact> {
-    const path = `${git.path ?? ''}/${chart}`.replace(/^\/+/, '');
+    const path = chartPathOf(source);
     const artifact = await this.#options.fetchGit({ ...git, path }, 'source.helm.repo.git', credentials, signal);
     try {
-      await this.#checkChart(artifact, path, version);
+      await this.#checkChart(artifact, path, source.version);
       return artifact;
     } catch (error) {
       artifact.release();

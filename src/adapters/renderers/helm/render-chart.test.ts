@@ -50,6 +50,7 @@ function rendererOf(program = helm ?? 'helm', maxBytes = 1e6): ChartRenderer {
     searchPath: process.env['PATH'] ?? '',
     scratch: scratchIn(scratch),
     parseManifests,
+    decrypt: async () => undefined,
     unpackInto: unpackingInto(unpack),
     maxBytes,
   });
@@ -250,6 +251,7 @@ describe.skipIf(helm === undefined)('a chart', () => {
       searchPath: '',
       scratch: scratchIn(scratch),
       parseManifests,
+      decrypt: async () => undefined,
       unpackInto: unpackingInto(unpack),
       maxBytes: 1e6,
     });

@@ -1,10 +1,10 @@
-import { mkdir, writeFile } from 'node:fs/promises';
+import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { canonicalJson } from '../../../core/object/canonical-json.ts';
 import { isMap } from '../../../core/object/fields.ts';
 import { secretStrings } from '../../../core/source/index.ts';
 import { type RenderedObject, type RenderRequest, SecretNeeded, SourceError } from '../../../ports/renderer.ts';
 import {
+  type Decrypt,
   type ParseManifests,
   ProgramError,
   type RunProgram,
@@ -14,9 +14,11 @@ import {
 import { helmFailure, QuotingError, redactedError, templateIn } from './helm-failure.ts';
 import { inspectChart } from './inspect-chart.ts';
 import { neededSecret } from './lookup-template.ts';
+import { Overlay, withSubcharts } from './overlay.ts';
 import { splitOutput } from './split-output.ts';
 import { unpackSubcharts } from './unpack-subcharts.ts';
 import { withLookups } from './with-lookups.ts';
+import { valuesFailure, writeValues } from './write-values.ts';
 
 type ChartRequest = Extract<RenderRequest, { kind: 'chart' }>;
 
@@ -27,6 +29,7 @@ export interface ChartRendererOptions {
   readonly searchPath: string;
   readonly scratch: Scratch;
   readonly parseManifests: ParseManifests;
+  readonly decrypt: Decrypt;
   readonly unpackInto: UnpackInto;
   /** Size limit of the rendered output. */
   readonly maxBytes: number;
@@ -58,9 +61,14 @@ export class ChartRenderer {
       throw new SourceError('the values of the chart are not a map; use key: value pairs', 'terminal');
     const { scratch, unpackInto } = this.#options;
     return scratch(async (folder) => {
-      const unpacked = await unpackSubcharts(request.artifact.path, join(folder, 'chart'), unpackInto, signal);
+      const overlay = new Overlay(folder);
+      const complete = await withSubcharts(
+        { path: request.artifact.path, subcharts: request.subcharts ?? [] },
+        overlay,
+      );
+      const unpacked = await unpackSubcharts(complete, join(folder, 'chart'), unpackInto, signal);
       const templates = await inspectChart(unpacked, signal);
-      const chart = request.secrets === undefined ? unpacked : await withLookups(unpacked, folder, request.secrets);
+      const chart = request.secrets === undefined ? unpacked : await withLookups(unpacked, overlay, request.secrets);
       return this.#render(request, { chart, templates, folder }, signal);
     });
   }
@@ -79,10 +87,8 @@ export class ChartRenderer {
   }
 
   async #template(request: ChartRequest, { chart, folder }: CheckedChart, signal: AbortSignal): Promise<string> {
-    const { program, run, searchPath, maxBytes } = this.#options;
-    const values = join(folder, 'values.json');
-    // JSON is YAML.
-    await writeFile(values, canonicalJson(request.values), { mode: 0o600 });
+    const { program, run, searchPath, maxBytes, decrypt } = this.#options;
+    const values = await writeValues(request, folder, decrypt);
     await mkdir(join(folder, 'plugins'));
     const env = {
       PATH: searchPath,
@@ -98,11 +104,11 @@ export class ChartRenderer {
     };
     const args = [
       'template',
-      '--include-crds',
+      ...(request.skipCrds ? [] : ['--include-crds']),
       '--no-hooks=false',
       '--skip-tests',
       `--namespace=${request.namespace}`,
-      `--values=${values}`,
+      ...[...values.keys()].map((path) => `--values=${path}`),
       ...(request.kubeVersion === '' ? [] : [`--kube-version=${request.kubeVersion}`]),
       ...request.apiVersions.map((version) => `--api-versions=${version}`),
       ...(request.upgrade ? ['--is-upgrade'] : []),
@@ -115,7 +121,10 @@ export class ChartRenderer {
       const needed = code === 0 ? undefined : neededSecret(stderr);
       if (needed !== undefined) throw new SecretNeeded(needed);
       if (code !== 0)
-        throw helmFailure(stderr, [...secretStrings(request.values), folder, chart, request.artifact.path]);
+        throw (
+          valuesFailure(stderr, values) ??
+          helmFailure(stderr, [...secretStrings(request.values), folder, chart, request.artifact.path])
+        );
       return stdout.toString('utf8');
     } catch (error) {
       if (!(error instanceof ProgramError)) throw error;

@@ -1,7 +1,8 @@
-import { copyFile, mkdir, realpath, writeFile } from 'node:fs/promises';
+import { mkdir, readFile, realpath, writeFile } from 'node:fs/promises';
 import { dirname, join, relative } from 'node:path';
 import { type RenderedObject, type RenderRequest, SourceError } from '../../../ports/renderer.ts';
 import {
+  type Decrypt,
   type ParseManifests,
   type ParseYaml,
   ProgramError,
@@ -10,6 +11,7 @@ import {
 } from '../../../ports/source-tools.ts';
 import { buildFailure } from './build-failure.ts';
 import { findKustomization, KustomizationCheck } from './kustomization-check.ts';
+import { resourcesOf, withoutPlaceholder } from './rendered-resources.ts';
 
 type FolderRequest = Extract<RenderRequest, { kind: 'folder' }>;
 
@@ -20,6 +22,9 @@ export interface KustomizationBuilderOptions {
   readonly searchPath: string;
   readonly scratch: Scratch;
   readonly parseManifests: ParseManifests;
+  readonly decrypt: Decrypt;
+  /** Whether the objects may contain Secret values, which errors then must not quote. */
+  readonly secretValues: boolean;
   readonly parseYaml: ParseYaml;
   /** Lists the manifests under a directory as relative paths. */
   readonly manifestsBelow: (folder: string) => Promise<readonly string[]>;
@@ -56,14 +61,37 @@ export class KustomizationBuilder {
     const files = name === undefined ? await this.#plainFiles(folder) : await this.#checkedFiles(root, folder);
     const output = await this.#options.scratch(async (scratch) => {
       const copy = join(scratch, 'base');
-      await writeFiles(files, root, copy);
+      await writeFiles(files, root, copy, this.#options.decrypt);
       const base = join(copy, relative(root, folder));
       const top = kustomize === undefined ? base : await writeOverlay(kustomize, base, scratch);
       return this.#run(top, scratch, [...files.keys()], signal);
     });
-    const source = `${path === '' ? '' : `${path}/`}${name ?? 'kustomize'} as built`;
+    return this.#parse(`${path === '' ? '' : `${path}/`}${name ?? 'kustomize'} as built`, output);
+  }
+
+  /** Applies `spec.kustomize` to the objects of a chart, including its hooks. Throws a SourceError. */
+  async postRender(
+    objects: readonly RenderedObject[],
+    kustomize: NonNullable<FolderRequest['kustomize']>,
+    signal: AbortSignal,
+  ): Promise<RenderedObject[]> {
+    if (objects.length === 0) return [];
+    const output = await this.#options.scratch(async (scratch) => {
+      const base = join(scratch, 'base');
+      await mkdir(base);
+      await writeFile(join(base, 'chart.yaml'), resourcesOf(objects), { mode: 0o600 });
+      await writeFile(join(base, 'kustomization.yaml'), 'resources: [chart.yaml]');
+      return this.#run(await writeOverlay(kustomize, base, scratch), scratch, [], signal);
+    });
+    return (await this.#parse('the chart after spec.kustomize', output)).map(withoutPlaceholder);
+  }
+
+  async #parse(source: string, output: Buffer): Promise<RenderedObject[]> {
     const { objects, problems } = await this.#options.parseManifests(source, output);
-    if (problems[0] !== undefined) throw new SourceError(problems[0], 'terminal');
+    if (problems[0] !== undefined) {
+      const hidden = `${source} has an invalid object; details are hidden because they may contain Secret values`;
+      throw new SourceError(this.#options.secretValues ? hidden : problems[0], 'terminal');
+    }
     return objects.map(({ object, document }) => ({ object, source, document, line: 0 }));
   }
 
@@ -115,13 +143,22 @@ export class KustomizationBuilder {
   }
 }
 
-/** Copies the validated files to a separate directory, so that Kustomize sees nothing else of the source. */
-async function writeFiles(files: KustomizationCheck['files'], root: string, copy: string): Promise<void> {
+/** Copies the validated files, decrypted, to a separate directory, so that Kustomize sees nothing else. */
+async function writeFiles(
+  files: KustomizationCheck['files'],
+  root: string,
+  copy: string,
+  decrypt: Decrypt,
+): Promise<void> {
   for (const [path, text] of files) {
     const file = join(copy, path);
     await mkdir(dirname(file), { recursive: true });
-    if (text === undefined) await copyFile(join(root, path), file);
-    else await writeFile(file, text);
+    if (text !== undefined) {
+      await writeFile(file, text);
+      continue;
+    }
+    const content = await readFile(join(root, path));
+    await writeFile(file, (await decrypt(path, content)) ?? content, { mode: 0o600 });
   }
 }
 

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { plainLine } from '../../../core/errors/index.ts';
 import { canonicalJson } from '../../../core/object/canonical-json.ts';
 import { asList, asMap, asString, isMap, type JsonMap } from '../../../core/object/fields.ts';
+import { hasSopsMetadata } from '../../../core/source/encrypted.ts';
 import { insidePathFrom } from '../../../core/source/index.ts';
 import { terminalError } from '../../../ports/renderer.ts';
 import type { ParseManifests, ParseYaml } from '../../../ports/source-tools.ts';
@@ -94,6 +95,7 @@ const PLUGINS = new Set([
   'SuffixTransformer',
   'ValueAddTransformer',
 ]);
+const ENCRYPTED = 'is encrypted with SOPS, which is not supported; encrypt only the files that it refers to';
 const HELM = /^helm/i;
 const FUNCTION = /^config\.(kubernetes|k8s)\.io\/function$/;
 /** Matches references that Kustomize would fetch: URLs, Git addresses and `host/path`. */
@@ -174,6 +176,7 @@ export class KustomizationCheck {
       throw terminalError(`${file}: ${plainLine(error instanceof Error ? error.message : 'is not valid YAML')}`);
     }
     if (!isMap(value)) throw terminalError(`${file} is not a map; a kustomization has fields like resources:`);
+    if (hasSopsMetadata(value)) throw terminalError(`${file} ${ENCRYPTED}`);
     return value;
   }
 
@@ -226,6 +229,7 @@ export class KustomizationCheck {
     const { objects, problems } = await this.#options.parseManifests(location, text);
     if (problems[0] !== undefined) throw terminalError(problems[0]);
     for (const { object } of objects) {
+      if (hasSopsMetadata(object)) throw terminalError(`${location}: a plugin ${ENCRYPTED}`);
       const { apiVersion, kind, metadata } = object;
       const annotations = Object.keys(asMap(asMap(metadata)['annotations']));
       const isBuiltin = apiVersion === 'builtin' && !annotations.some((name) => FUNCTION.test(name));

@@ -137,6 +137,11 @@ describe('a kustomization', () => {
       'the plugin PluginOfTomorrow is not built in',
     ],
     ['transformers: [../x]', 'points outside the source'],
+    ['sops: {mac: "ENC[AES256_GCM,data:a]"}', 'kustomization.yaml is encrypted with SOPS'],
+    [
+      `generators: ["{apiVersion: builtin, kind: SecretGenerator, metadata: {name: a}, sops: {mac: 'ENC[AES256_GCM,'}}"]`,
+      'a plugin is encrypted with SOPS',
+    ],
     ['- a', 'kustomization.yaml is not a map'],
     ['a: [', 'kustomization.yaml: '],
   ])('must not have %s', async (text, message) => {
@@ -168,6 +173,8 @@ function builderOf(program = kubectl ?? 'kubectl'): KustomizationBuilder {
     searchPath: process.env['PATH'] ?? '',
     scratch: scratchIn(scratch),
     parseManifests,
+    decrypt: async () => undefined,
+    secretValues: false,
     parseYaml,
     manifestsBelow,
     maxBytes: 1e6,

@@ -4,6 +4,7 @@ import { isUpgrade, progressing } from '../../../core/release/attempt/index.ts';
 import { problemText, type Render, type RenderProblem, renderOf } from '../../../core/release/index.ts';
 import { entriesOf } from '../../../core/release/inventory/index.ts';
 import { storedInputs } from '../../../core/release/secret-values.ts';
+import { isStillEncrypted } from '../../../core/source/encrypted.ts';
 import { serverOf } from '../../../core/source/source-kinds.ts';
 import { areSmall, type RenderRequest, SourceError } from '../../../ports/renderer.ts';
 import { inSlices } from '../../../runtime/in-slices.ts';
@@ -12,7 +13,7 @@ import type { ReconcileContext } from '../reconcile-context.ts';
 import { SLOT_RETRY_DELAY } from '../release-limiter.ts';
 import { storeRender } from '../render-store.ts';
 import { type Documents, renderWithLookups } from '../source/secret-lookups.ts';
-import type { SourceContent } from '../source/source-content.ts';
+import { holdsSecretValues, type SourceContent } from '../source/source-content.ts';
 import { AGAIN, type StepResult, wait } from '../step-result.ts';
 import { fetchSource, noteSourceFailure } from './fetch-source.ts';
 
@@ -40,6 +41,7 @@ export async function renderSource(context: ReconcileContext, inputs: string): P
 }
 
 async function needsProcess(context: ReconcileContext, content: SourceContent): Promise<boolean> {
+  if (content.identities !== undefined) return true;
   if (content.kind === 'folder') return !(await context.services.renderer.isSmall(await requestOf(context, content)));
   return content.kind !== 'objects' && !(content.kind === 'texts' && areSmall(content.files));
 }
@@ -93,6 +95,14 @@ async function renderContent(
     const limit = `a Release holds at most ${ENTRIES_PER_RELEASE}; split it into several Releases`;
     throw new SourceError(`${content.revision} renders ${documents.length} objects; ${limit}`, 'terminal');
   }
+  const encrypted = documents.find(({ object }) => isStillEncrypted(object));
+  if (encrypted !== undefined) {
+    const hint = 'keep it in a manifest or value file exactly as `sops` wrote it, and set spec.decryption';
+    throw new SourceError(
+      `${encrypted.source}: document ${encrypted.document} is still encrypted with SOPS; ${hint}`,
+      'terminal',
+    );
+  }
   const { cluster, isHome: home } = await context.target();
   const kinds = await kindLookup(
     cluster.discovery,
@@ -123,9 +133,10 @@ async function documentsOf(context: ReconcileContext, content: SourceContent): P
     }));
     return { documents, secretValues: false };
   }
-  const request = await requestOf(context, content);
+  const request = { ...(await requestOf(context, content)), identities: content.identities };
   if (request.kind === 'chart') return renderWithLookups(context, request);
-  return { documents: await context.services.renderer.render(request, context.sourceSignal), secretValues: false };
+  const documents = await context.services.renderer.render(request, context.sourceSignal);
+  return { documents, secretValues: holdsSecretValues(content) };
 }
 
 async function requestOf(
@@ -152,7 +163,11 @@ async function requestOf(
         releaseName: spec.source.helm?.releaseName ?? metadata.name,
         namespace: context.targetNamespace,
         values: content.values,
-        secretValues: content.secretValues,
+        valueFiles: content.inputs.valueFiles,
+        subcharts: content.inputs.subcharts,
+        skipCrds: spec.source.helm?.skipCrds,
+        kustomize: spec.kustomize,
+        secretValues: holdsSecretValues(content),
         upgrade: isUpgrade(context.release, entriesOf(context.pages)),
         ...(await capabilities(context)),
       };

@@ -10,7 +10,8 @@ import { holdsSecretValues, type SourceContent } from './source-content.ts';
  */
 export function inputsDigest(context: ReconcileContext, content: SourceContent): string {
   const { release, services, targetNamespace } = context;
-  const { source, kustomize } = release.spec;
+  const { source, kustomize, decryption } = release.spec;
+  const chartInputs = content.kind === 'chart' ? content.inputs : undefined;
   const inputs = {
     content: contentOf(content),
     kustomize,
@@ -18,6 +19,12 @@ export function inputsDigest(context: ReconcileContext, content: SourceContent):
     folder: sourceInfo(source)?.path,
     chart:
       source.helm === undefined ? undefined : [source.helm.chart, source.helm.releaseName ?? release.metadata.name],
+    // Unused features leave the digest as it was before they existed.
+    valueFiles: chartInputs?.valueFiles.length ? chartInputs.valueFiles : undefined,
+    dependencies: chartInputs?.digests.length ? chartInputs.digests : undefined,
+    skipCrds: source.helm?.skipCrds || undefined,
+    // Every key that works gives the same objects.
+    decryption: decryption?.provider,
     renderer: services.renderer.version,
   };
   return `sha256:${services.sha256(canonicalJson(inputs))}${holdsSecretValues(content) ? SECRET_VALUES : ''}`;

@@ -1,0 +1,57 @@
+import type { JsonMap } from '../../../core/object/fields.ts';
+import { hasSopsMetadata } from '../../../core/source/encrypted.ts';
+import { mergeValues, setValue } from '../../../core/source/helm-values.ts';
+import type { SourceSpecs } from '../../../core/source/source-kinds.ts';
+import { SourceError, terminalError } from '../../../ports/renderer.ts';
+import type { ReconcileContext } from '../reconcile-context.ts';
+import { readReferenced, textOf } from './read-referenced.ts';
+
+type ValuesReference = NonNullable<SourceSpecs['helm']['valuesFrom']>[number];
+
+/** Merges `valuesFrom` in order, then `values`. Later fields win; lists are replaced. Throws a SourceError. */
+export async function chartValues(context: ReconcileContext, helm: SourceSpecs['helm']): Promise<JsonMap> {
+  let values: JsonMap = {};
+  for (const [index, reference] of (helm.valuesFrom ?? []).entries()) {
+    const { kind, name, key, optional, targetPath } = reference;
+    const where = `spec.source.helm.valuesFrom[${index}]`;
+    const object = await readReferenced(context, { kind, name, where }, optional);
+    const text = object === undefined ? undefined : textOf(object, key);
+    if (text === undefined) {
+      if (optional) continue;
+      throw new SourceError(`${kind} ${name} has no key ${key}; fix ${where}`, 'retry');
+    }
+    const merged =
+      targetPath === undefined
+        ? mergeValues(values, unencrypted(await parseValues(context, reference, text), where))
+        : setValue(values, targetPath, text);
+    if (merged === undefined)
+      throw terminalError(`${where}.targetPath is not valid; write it like auth.password or hosts[0].name`);
+    values = merged;
+  }
+  return mergeValues(values, unencrypted(helm.values ?? {}, 'spec.source.helm.values'));
+}
+
+async function parseValues(
+  context: ReconcileContext,
+  { kind, name, key }: ValuesReference,
+  text: string,
+): Promise<JsonMap> {
+  const slot = { group: context.release.metadata.namespace, signal: context.sourceSignal };
+  try {
+    return await context.services.readValues(text, slot);
+  } catch (error) {
+    context.sourceSignal.throwIfAborted();
+    const serverMessage = error instanceof Error ? error.message : 'they cannot be read';
+    // The parser's message could quote a Secret's content as a key.
+    const reason =
+      kind === 'Secret'
+        ? `${/^line \d+/.exec(serverMessage)?.[0] ?? 'the text'} is not valid YAML; fix it there`
+        : serverMessage;
+    throw new SourceError(`the values in ${kind} ${name}, key ${key}: ${reason}`, 'retry', { cause: error });
+  }
+}
+
+function unencrypted(values: JsonMap, where: string): JsonMap {
+  if (!hasSopsMetadata(values)) return values;
+  throw terminalError(`${where} is encrypted with SOPS; list the file in valueFiles instead, and set spec.decryption`);
+}
