@@ -60,7 +60,7 @@ export class FleetHarness {
   }
 
   #start(): FleetReconciler {
-    const fetcher: SourceFetcher = {
+    const fetcher: Pick<SourceFetcher, 'resolve' | 'fetch'> = {
       resolve: async (source, credentials) => {
         this.resolved.push([source, credentials]);
         await this.onResolve();

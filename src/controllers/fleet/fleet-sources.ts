@@ -19,7 +19,7 @@ import {
 
 export interface FleetSourcesOptions {
   readonly cluster: Pick<Cluster, 'get'>;
-  readonly fetcher: SourceFetcher;
+  readonly fetcher: Pick<SourceFetcher, 'resolve' | 'fetch'>;
   /** The Fleet's namespace, which is the only one that credentials come from. */
   readonly namespace: string;
   readonly signal: AbortSignal;
