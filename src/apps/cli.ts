@@ -51,6 +51,7 @@ async function main(): Promise<number> {
         connectCluster: async (choice, options) =>
           (await import('./connect-cluster.ts')).connectByKubeconfig(choice, options),
         kubeconfigContexts: async (choice) => (await import('./connect-cluster.ts')).kubeconfigContexts(choice),
+        withPreviewTools: async (local, work) => (await import('./preview-tools.ts')).withPreviewTools(local, work),
         runOperator: async (options) => (await import('./operator.ts')).runOperator(options),
       },
     );

@@ -14,7 +14,6 @@ import {
   Transport,
 } from '../adapters/kube/index.ts';
 import { localAddresses } from '../adapters/network/local-addresses.ts';
-import { openSources } from '../adapters/renderers/index.ts';
 import { RuleWorker } from '../adapters/rule-worker/index.ts';
 import { asConvoyError } from '../cli/live/cluster-errors.ts';
 import type { OperatorOptions, RunOperator } from '../cli/operator.ts';
@@ -25,12 +24,12 @@ import { loadYamlParser } from '../manifests/index.ts';
 import type { Cluster } from '../ports/cluster.ts';
 import type { Logger } from '../ports/logger.ts';
 import { Semaphore } from '../runtime/semaphore.ts';
-import { childProcessCommand, RENDER_PROCESS, RULE_PROCESS } from './child-process-command.ts';
+import { childProcessCommand, RULE_PROCESS } from './child-process-command.ts';
 import { logDestination } from './log-destination.ts';
 import { nodeClock } from './node-clock.ts';
+import { httpProxy, openProcessSources } from './open-sources.ts';
 import type { OperatorDependencies } from './operator/operator-module.ts';
 import { operate } from './operator/run-operator.ts';
-import { parseManifests } from './parse-manifests.ts';
 import type { RecoveryConfig } from './recovery/recovery-config.ts';
 import { type RecoverySettings, readRecoverySettings } from './recovery/settings.ts';
 import { shutdownSignal } from './shutdown-signal.ts';
@@ -80,15 +79,6 @@ function isInPod(): boolean {
   return process.env['KUBERNETES_SERVICE_HOST'] !== undefined;
 }
 
-function httpProxy() {
-  const { HTTP_PROXY, HTTPS_PROXY, NO_PROXY } = process.env;
-  return {
-    ...(HTTP_PROXY === undefined ? {} : { http: HTTP_PROXY }),
-    ...(HTTPS_PROXY === undefined ? {} : { https: HTTPS_PROXY }),
-    ...(NO_PROXY === undefined ? {} : { no: NO_PROXY }),
-  };
-}
-
 function recoveryConfig(settings: RecoverySettings, options: OperatorOptions, apiServer: Transport): RecoveryConfig {
   const denied = blockListOf(options) ?? localAddresses({ exceptLoopback: true });
   const apiServerAddress = process.env['KUBERNETES_SERVICE_HOST'] ?? '';
@@ -120,18 +110,11 @@ export async function operatorDependencies(
 ): Promise<OperatorDependencies> {
   const parseYaml = await loadYamlParser();
   const identity = `${hostname()}-${process.pid}`.toLowerCase().replace(/[^a-z0-9-]/g, '-');
-  const { PATH = '' } = process.env;
   const yamlParsers = new Semaphore(YAML_PARSER_LIMIT);
-  const sources = await openSources({
+  const sources = await openProcessSources({
     folder: options.cacheFolder ?? join(tmpdir(), 'convoy-cache'),
-    clock: nodeClock,
-    parseManifests,
-    parseYaml,
-    renderCommand: childProcessCommand(RENDER_PROCESS),
     withSlot: (work, turn) => yamlParsers.run(work, turn),
-    searchPath: PATH,
     blockList: blockListOf(options),
-    proxy: httpProxy(),
   });
   return {
     clock: nodeClock,

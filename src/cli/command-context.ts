@@ -3,6 +3,7 @@ import type { CliIo } from './io.ts';
 import type { ConnectCluster } from './live/connection.ts';
 import type { RunOperator } from './operator.ts';
 import type { ConfigOverrides } from './options/cluster-flags.ts';
+import type { WithPreviewTools } from './preview-tools.ts';
 import type { RunSandbox } from './sandbox.ts';
 
 /** Operations that need adapters. `src/apps` implements them and loads each on first use. */
@@ -10,6 +11,7 @@ export interface CliDependencies {
   readonly runSandbox: RunSandbox;
   readonly connectCluster: ConnectCluster;
   readonly kubeconfigContexts: (choice: ConfigOverrides) => Promise<readonly string[]>;
+  readonly withPreviewTools: WithPreviewTools;
   readonly runOperator: RunOperator;
 }
 

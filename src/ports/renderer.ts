@@ -88,6 +88,9 @@ export class SourceError extends Error {
   }
 }
 
+/** A Git repository doesn't have the requested branch or tag. */
+export class RefNotFound extends SourceError {}
+
 /** A chart looks up a Secret that isn't in the request's `secrets`. The caller adds it and renders again. */
 export class SecretNeeded extends SourceError {
   /** `namespace/name`, as the chart gave it. It may be invalid, or derived from Secret values. */
@@ -144,6 +147,8 @@ export interface RenderedObject {
 export type RenderRequest = RenderInput & {
   /** The age identities that decrypt SOPS files. If unset, such files are rejected. */
   readonly identities?: readonly string[] | undefined;
+  /** Replaces each decrypted value with a placeholder. */
+  readonly placeholders?: boolean | undefined;
 };
 
 type RenderInput =

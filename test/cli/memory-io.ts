@@ -79,6 +79,8 @@ export async function run(args: readonly string[], options: RunOptions = {}): Pr
     runSandbox: options.runSandbox ?? (async () => {}),
     connectCluster: options.connectCluster ?? noCluster,
     kubeconfigContexts: options.kubeconfigContexts ?? (async () => []),
+    withPreviewTools: async (local, work) =>
+      (await import('../../src/apps/preview-tools.ts')).withPreviewTools(local, work),
     runOperator: options.runOperator ?? (async () => {}),
   });
   return { code, out, err };

@@ -373,6 +373,7 @@ describe('the built-in rules', () => {
       runSandbox: async () => {},
       connectCluster: noCluster,
       kubeconfigContexts: async () => [],
+      withPreviewTools: () => Promise.reject(new Error('unused')),
       runOperator: async () => {},
     });
     expect(out).toMatch(/^\d+ rules: no problems found\n$/);

@@ -1,11 +1,13 @@
 import { networkInterfaces } from 'node:os';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { connectByKubeconfig } from '../../src/apps/connect-cluster.ts';
 import { listOf, variable } from '../../src/controllers/fleet/fleet-harness.fixture.ts';
 import { API_VERSION, FLEETS, INVENTORIES, RELEASES } from '../../src/core/api/index.ts';
 import { asList, asMap, asString, field, type JsonMap } from '../../src/core/object/fields.ts';
 import { SECRETS } from '../../src/core/object/resource-types.ts';
 import type { Cluster } from '../../src/ports/cluster.ts';
 import { at, configMap, until } from '../../src/testing/contracts/cluster/harness.ts';
+import { run } from '../cli/memory-io.ts';
 import { type InstalledConvoy, installConvoy } from './installed-convoy.ts';
 
 const RBAC = 'rbac.authorization.k8s.io';
@@ -271,5 +273,60 @@ describe('the operator itself', () => {
       },
     ]);
     await expect.poll(() => get(address ?? '', token), { interval: 1_000, timeout: 30_000 }).toBe(200);
+  });
+});
+
+describe('a preview', () => {
+  const AS_TENANT = ['--as', 'tenant-of-mallory'];
+  const key = (value: string) => ({
+    apiVersion: 'v1',
+    kind: 'Secret',
+    metadata: { name: 'previewed' },
+    stringData: { 'values.yaml': value },
+  });
+  const release = (args: readonly string[], source: JsonMap = {}) =>
+    run(['release', ...args, '-n', 'mallory', '--kubeconfig', convoy.plane.kubeconfig], {
+      connectCluster: connectByKubeconfig,
+      files: {
+        '-': JSON.stringify({
+          apiVersion: API_VERSION,
+          kind: 'Release',
+          metadata: { name: 'previewed' },
+          spec: { source },
+        }),
+      },
+    });
+  beforeAll(async () => {
+    await applyRelease('previewed', [key('a: hunter1')]);
+    expect(await release(['sync', 'previewed', '--wait', ...AS_TENANT])).toMatchObject({ code: 0 });
+  });
+
+  it("does not lend the operator's access to Secrets", async () => {
+    const helm = {
+      chart: 'a',
+      repo: { url: 'https://charts.invalid' },
+      valuesFrom: [{ kind: 'Secret', name: 'previewed' }],
+    };
+    expect(await release(['render', '-f', '-', ...AS_TENANT], { helm })).toEqual({
+      code: 3,
+      out: '',
+      err: expect.stringContaining('"tenant-of-mallory" cannot get resource "secrets"'),
+    });
+  });
+
+  it("does not lend the ServiceAccount's access to live objects", async () => {
+    expect(await release(['diff', 'previewed', '--source', ...AS_TENANT])).toMatchObject({
+      code: 1,
+      out: '@@ error v1 Secret mallory/previewed @@ you may not get it, which a diff requires\n',
+    });
+  });
+
+  it('works with the edit role, masks Secrets and reports unknown fields', async () => {
+    const asEditor = ['--as', 'system:serviceaccount:mallory:deployer'];
+    const objects = [key('a: hunter2'), { ...configMap('typo'), dta: {} }];
+    const { out } = await release(['diff', '-f', '-', ...asEditor], { inline: { objects } });
+    expect(out).toContain("Secret mallory/previewed @@\n  .data.values.yaml\n-   '***'\n+   '***'\n");
+    expect(out).toMatch(/error v1 ConfigMap mallory\/typo @@ .*dta/);
+    expect(await release(['diff', 'previewed', '--source', ...asEditor])).toMatchObject({ code: 0, out: '' });
   });
 });

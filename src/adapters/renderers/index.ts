@@ -53,8 +53,8 @@ export interface SourcesOptions {
   readonly blockList?: BlockList | undefined;
   /** As in the variables HTTP_PROXY, HTTPS_PROXY and NO_PROXY. */
   readonly proxy?: { readonly http?: string; readonly https?: string; readonly no?: string };
-  /** Whether to allow `file://` Git repositories; default false. */
-  readonly allowFileSources?: boolean;
+  /** Whether to allow `file://` Git repositories, or the only such URL to allow; default false. */
+  readonly allowFileSources?: boolean | string;
   /** Size limit of the cache; default 2 GiB. */
   readonly maxCacheBytes?: number;
   /** Size limit of one artifact; default 256 MiB. */

@@ -33,7 +33,7 @@ export function inProcessRenderer(
   const run = withLimits({ ...LIMITS, sharesProcessGroup: true });
   const scratch = scratchIn(join(folder, 'scratch'));
   return async (request, signal) => {
-    const decrypt = decryptorOf(request.identities);
+    const decrypt = decryptorOf(request.identities, request.placeholders);
     const parse = decryptingParser(parseManifests, decrypt);
     const secretValues = request.identities !== undefined || (request.kind === 'chart' && request.secretValues);
     const shared = { run, searchPath, scratch, parseManifests, decrypt, maxBytes };

@@ -57,7 +57,8 @@ const OUTPUTS: Readonly<Record<string, Candidates>> = {
   'recovery release': TEXT_OR_VALUE,
   'recovery reset': TEXT_OR_VALUE,
   'release list': words('table', 'wide', 'json', 'yaml', 'name', 'jsonpath='),
-  'release diff': words('diff', 'json', 'yaml', 'jsonpath='),
+  'release render': words('yaml', 'json', 'jsonpath='),
+  'release diff': words('diff', 'markdown', 'json', 'yaml', 'jsonpath='),
   'release get': words('table', 'json', 'yaml', 'jsonpath='),
   'release health': words('table', 'json', 'yaml', 'jsonpath='),
   'release history': words('table', 'json', 'yaml', 'jsonpath='),
@@ -73,7 +74,7 @@ async function kinds(typed: string): Promise<Candidates> {
 
 /** Commands whose arguments are names of objects. */
 const NAMED: readonly (readonly [RegExp, Lookup])[] = [
-  [/^release (?:get|health|history|diff|sync|rollback|suspend|resume)$/, { of: 'releases' }],
+  [/^release (?:get|health|history|render|diff|sync|rollback|suspend|resume)$/, { of: 'releases' }],
   [/^service (?:verify|explain)$/, { of: 'serviceSets' }],
   [/^recovery (?!list$)/, { of: 'apps' }],
 ];

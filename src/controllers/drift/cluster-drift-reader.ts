@@ -10,20 +10,24 @@ import type { Cluster, ObjectPath } from '../../ports/cluster.ts';
 import { ApiError, isConflict, isForbidden, isNotFound, isUnavailable } from '../../ports/errors.ts';
 import { listAll } from '../../runtime/list-all.ts';
 
+type Located = Pick<InventoryEntry, 'group' | 'version' | 'resource' | 'kind' | 'namespace' | 'name'>;
 type Client = Pick<Cluster, 'get' | 'list' | 'apply' | 'patch' | 'discovery'>;
 
 /** Creates the DriftReaders of one reconcile. Lists autoscalers once per namespace, and only if replicas differ. */
 export class ClusterDriftReaders {
   readonly #cluster: Client;
   readonly #signal: AbortSignal;
+  readonly #validation: 'Ignore' | 'Strict';
   readonly #autoscalers = new Map<string, Promise<readonly KubernetesObject[] | undefined>>();
 
-  constructor(cluster: Client, signal: AbortSignal) {
+  /** Ignores unknown fields by default, because the attempt has already reported them. */
+  constructor(cluster: Client, signal: AbortSignal, validation: 'Ignore' | 'Strict' = 'Ignore') {
+    this.#validation = validation;
     this.#cluster = cluster;
     this.#signal = signal;
   }
 
-  of(entry: InventoryEntry): DriftReader {
+  of(entry: Located): DriftReader {
     const { group, version, resource, namespace, name } = entry;
     const path: ObjectPath = { type: { group, version, resource }, namespace, name };
     return {
@@ -34,7 +38,7 @@ export class ClusterDriftReaders {
     };
   }
 
-  async #read(path: ObjectPath, entry: InventoryEntry): Promise<KubernetesObject | undefined> {
+  async #read(path: ObjectPath, entry: Located): Promise<KubernetesObject | undefined> {
     try {
       return await this.#cluster.get(path, { signal: this.#signal, timeout: READ_TIMEOUT });
     } catch (error) {
@@ -49,8 +53,7 @@ export class ClusterDriftReaders {
     try {
       const applied = await this.#cluster.apply(path, object, {
         fieldManager: CONTROLLER_MANAGER,
-        // The attempt has already reported unknown fields.
-        fieldValidation: 'Ignore',
+        fieldValidation: this.#validation,
         dryRun: true,
         force,
         signal: this.#signal,

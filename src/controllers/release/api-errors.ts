@@ -94,7 +94,8 @@ function redactedMessage(reason: string, fields: readonly string[]): string {
   return `the server rejected it (${what}); its message is hidden because it may contain Secret values`;
 }
 
-function errorMessage({ group, kind }: ObjectRef, error: ApiError, secretValues: boolean): string {
+/** Returns the message of an API error about an object, without Secret values. */
+export function errorMessage({ group, kind }: ObjectRef, error: ApiError, secretValues: boolean): string {
   if (error.code === 403) {
     const denial = explainForbidden(error.detail);
     // Any message other than an RBAC denial may come from a webhook, which can quote the object.

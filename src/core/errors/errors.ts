@@ -321,6 +321,7 @@ export const ERRORS = {
     hint: '{hint}',
   },
   RenderUnknown: { ...usage, httpStatus: 404, message: 'release {name} has no render "{render}"', hint: '{hint}' },
+  RenderImpossible: { ...unreadable, message: 'cannot render release {name}: {reason}', hint: '{hint}' },
   DiffImpossible: { ...unreadable, message: 'cannot diff release {name}: {reason}', hint: '{hint}' },
   RecoveryNotFound: {
     ...usage,

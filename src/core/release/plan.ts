@@ -144,7 +144,7 @@ export function keptFromPruning(
   return isProtected(entry) ? `a ${entry.kind} is pruned only with the annotation ${PRUNE}: "true"` : undefined;
 }
 
-function runs(
+export function runs(
   { directives }: RenderObject,
   phase: HookPhase,
   { appliedBefore, rollback, skipHooks }: PlanOptions,

@@ -12,8 +12,8 @@ export interface GitFetcherOptions extends GitProgram {
   readonly cache: ArtifactCache;
   readonly scratch: Scratch;
   readonly pickVersion: PickVersion;
-  /** Whether to allow `file://` URLs, which can read any repository that convoy's user can. */
-  readonly allowFiles: boolean;
+  /** Whether to allow `file://` URLs, which can read any repository that convoy's user can; or one such URL. */
+  readonly allowFiles: boolean | string;
 }
 
 /** Fetches directories from Git repositories using the git binary. */
@@ -81,7 +81,7 @@ export class GitFetcher {
       'https',
       'http',
       'ssh',
-      ...(allowFiles ? (['file'] as const) : []),
+      ...(allowFiles === true || allowFiles === url ? (['file'] as const) : []),
     ]);
     if ('problem' in read) throw new SourceError(read.problem, 'terminal');
     return read;

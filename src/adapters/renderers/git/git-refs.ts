@@ -1,5 +1,5 @@
 import { plainLine } from '../../../core/errors/index.ts';
-import { type RemoteSource, SourceError } from '../../../ports/renderer.ts';
+import { RefNotFound, type RemoteSource } from '../../../ports/renderer.ts';
 import type { PickVersion } from '../../../ports/source-tools.ts';
 import { gitFailure } from './git-failure.ts';
 import type { GitWorkspace } from './git-workspace.ts';
@@ -39,8 +39,8 @@ async function listRemote(workspace: GitWorkspace, patterns: readonly string[]):
   return { refs, head };
 }
 
-function refNotFound(shown: string, what: string, field: string): SourceError {
-  return new SourceError(`${shown} has no ${what}; check ${field}`, 'terminal');
+function refNotFound(shown: string, what: string, field: string): RefNotFound {
+  return new RefNotFound(`${shown} has no ${what}; check ${field}`, 'terminal');
 }
 
 const TAGS = 'refs/tags/';

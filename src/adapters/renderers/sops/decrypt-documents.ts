@@ -1,6 +1,7 @@
 import { createDecipheriv, createHash } from 'node:crypto';
 import { asMap, type JsonMap } from '../../../core/object/fields.ts';
 import { isCiphertext } from '../../../core/source/encrypted.ts';
+import { PLACEHOLDER, withPlaceholders } from '../../../core/source/placeholders.ts';
 import { terminalError } from '../../../ports/renderer.ts';
 import type { Branch, SopsFile } from './formats.ts';
 
@@ -12,7 +13,11 @@ const CHANGED = 'was changed afterwards (MAC mismatch); restore it, and change i
  *
  * @throws SourceError with the end of a sentence about the file
  */
-export function decryptDocuments({ documents, metadata, isEnvelope }: SopsFile, key: Uint8Array): JsonMap[] {
+export function decryptDocuments(
+  { documents, metadata, isEnvelope }: SopsFile,
+  key: Uint8Array,
+  placeholders: boolean,
+): JsonMap[] {
   const hash = createHash('sha512');
   // SOPS starts with this constant, so that the setting can't be switched on afterwards.
   if (metadata.macOnlyEncrypted) hash.update(createHash('sha256').update('sops').digest());
@@ -29,7 +34,9 @@ export function decryptDocuments({ documents, metadata, isEnvelope }: SopsFile, 
     }
     const { bytes, type } = decryptValue(value, key, path);
     hash.update(bytes);
-    return isEnvelope && type === 'str' ? bytes : typed(bytes.toString(), type);
+    if (isEnvelope && type === 'str') return placeholders ? Buffer.from(PLACEHOLDER) : bytes;
+    const plain = typed(bytes.toString(), type);
+    return placeholders ? withPlaceholders(plain) : plain;
   };
 
   const decrypted = documents.map((document) => decryptBranch(document, ''));

@@ -10,13 +10,13 @@ import { formatOf } from './formats.ts';
  * Returns a function that decrypts SOPS files with these age identities, or rejects such files if there are none. It
  * reads no other key, and uses neither the network nor the environment.
  */
-export function decryptorOf(identities: readonly string[] | undefined): Decrypt {
+export function decryptorOf(identities: readonly string[] | undefined, placeholders = false): Decrypt {
   return async (name, content) => {
     const searchable =
       typeof content === 'string' ? content : Buffer.from(content.buffer, content.byteOffset, content.length);
     if (!searchable.includes(CIPHERTEXT_PREFIX)) return undefined;
     try {
-      return await decryptText(name, searchable.toString(), identities);
+      return await decryptText(name, searchable.toString(), identities, placeholders);
     } catch (error) {
       // The errors of parsers can quote their input.
       const problem = error instanceof SourceError ? error.message : 'is damaged; check it with `sops decrypt`';
@@ -25,7 +25,12 @@ export function decryptorOf(identities: readonly string[] | undefined): Decrypt 
   };
 }
 
-async function decryptText(name: string, text: string, identities: readonly string[] | undefined): ReturnType<Decrypt> {
+async function decryptText(
+  name: string,
+  text: string,
+  identities: readonly string[] | undefined,
+  placeholders: boolean,
+): ReturnType<Decrypt> {
   const format = formatOf(text);
   if (format === undefined) return undefined;
   const file = format.read(text);
@@ -34,7 +39,7 @@ async function decryptText(name: string, text: string, identities: readonly stri
   if (identities === undefined) {
     throw terminalError('the Release has no keys; set spec.decryption.secretRef to a Secret with an age identity');
   }
-  return format.write(decryptDocuments(file, await dataKeyOf(file.metadata, identities)), name);
+  return format.write(decryptDocuments(file, await dataKeyOf(file.metadata, identities), placeholders), name);
 }
 
 /** Returns a parser that decrypts first. Its problems don't quote decrypted text. */

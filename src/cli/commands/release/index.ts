@@ -9,6 +9,7 @@ import type { HistoryFlags } from './run-history.ts';
 import type { ListFlags } from './run-list.ts';
 import type { RollbackFlags } from './run-rollback.ts';
 import type { SyncFlags } from './run-sync.ts';
+import type { PreviewFlags } from './target-cluster.ts';
 
 /** Registers `convoy release`. */
 export const addReleaseCommand: AddCommand = (program, context) => {
@@ -16,7 +17,18 @@ export const addReleaseCommand: AddCommand = (program, context) => {
     .command('release')
     .summary('Manage Releases: health, history, diff, sync, rollback')
     .description('Show and manage Releases. Also available as `kubectl convoy release`.');
-  for (const add of [addList, addGet, addHealth, addHistory, addDiff, addSync, addRollback, addSuspend, addResume]) {
+  for (const add of [
+    addList,
+    addGet,
+    addHealth,
+    addHistory,
+    addRender,
+    addDiff,
+    addSync,
+    addRollback,
+    addSuspend,
+    addResume,
+  ]) {
     add(release, context);
   }
   for (const command of release.commands) command.helpOption('-h, --help', 'show help');
@@ -107,29 +119,67 @@ function addHistory(release: Command, context: CommandContext): void {
     });
 }
 
-function addDiff(release: Command, context: CommandContext): void {
-  withReleaseFlags(
+/** Adds the argument and the flags that select what to render. */
+function withPreviewFlags(command: Command): Command {
+  return withReleaseFlags(command)
+    .argument('[name]', 'name of the Release; optional if -f has only one')
+    .option('-f, --filename <path>', 'read the Release from a file, directory or stdin (-)')
+    .option('--revision <ref>', 'render this Git branch, tag or commit, OCI tag or digest, or chart version')
+    .addOption(
+      command
+        .createOption('--local <dir>', 'render this working copy or chart instead of fetching it')
+        .conflicts('revision'),
+    )
+    .option('--target-context <name>', 'kubeconfig context of the target cluster, if it is remote');
+}
+
+function addRender(release: Command, context: CommandContext): void {
+  withPreviewFlags(
     release
-      .command('diff')
-      .argument('<name>', 'name of the Release')
-      .summary('Diff the live objects of a Release against its render')
+      .command('render')
+      .summary('Print the objects that a Release would apply')
       .description(
-        'Diff the live objects of a Release against its render, using server-side dry runs.\n' +
-          'For each field that differs, show the live value, the rendered value and the field manager.\n' +
-          'Secret values are masked.\n\n' +
-          '  convoy release diff podinfo\n' +
-          '  convoy release diff podinfo --target-context east',
+        'Fetch and render a Release on this machine, with your permissions. Secret values are masked.\n\n' +
+          '  convoy release render podinfo\n' +
+          '  convoy release render -f release.yaml --local ./chart',
       ),
   )
-    .option('-o, --output <format>', 'diff, json, yaml or jsonpath=TEMPLATE', 'diff')
-    .option('--target-context <name>', 'kubeconfig context of the target cluster, if it is remote')
+    .option('-o, --output <format>', 'yaml, json or jsonpath=TEMPLATE', 'yaml')
+    .action(async (name: string | undefined, flags: PreviewFlags) => {
+      const { runRender } = await import('./run-render.ts');
+      context.exit(await runRender(name, flags, context));
+    });
+}
+
+function addDiff(release: Command, context: CommandContext): void {
+  withPreviewFlags(
+    release
+      .command('diff')
+      .summary('Show the drift of a Release, or preview a change')
+      .description(
+        'Diff the live objects of a Release against its applied render, using server-side dry runs.\n' +
+          'With --revision, --local, -f or --source, render on this machine and show what an attempt would change.\n' +
+          'Secret values are masked.\n\n' +
+          '  convoy release diff podinfo\n' +
+          '  convoy release diff podinfo --revision my-branch -o markdown\n' +
+          '  convoy release diff podinfo --local .\n' +
+          '  convoy release diff -f release.yaml',
+      ),
+  )
+    .option('-o, --output <format>', 'diff, markdown, json, yaml or jsonpath=TEMPLATE', 'diff')
+    .option('--source', 'render the source as it is now (default if the Release is suspended)')
+    .addOption(
+      release
+        .createOption('--applied', 'use the applied render even if the Release is suspended')
+        .conflicts(['source', 'revision', 'local', 'filename']),
+    )
     .option('--exit-zero', 'exit with 0 even if there are differences')
     .addHelpText(
       'after',
-      '\nExit codes: 0 no differences, 1 an object differs or could not be compared, 2 invalid usage or Release not\n' +
+      '\nExit codes: 0 no differences, 1 an object differs or could not be compared, 2 invalid usage or source, or Release not\n' +
         'found, 3 cannot read from the cluster.',
     )
-    .action(async (name: string, flags: DiffFlags) => {
+    .action(async (name: string | undefined, flags: DiffFlags) => {
       const { runDiff } = await import('./run-diff.ts');
       context.exit(await runDiff(name, flags, context));
     });

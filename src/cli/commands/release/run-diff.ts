@@ -7,41 +7,61 @@ import type { Cluster } from '../../../ports/cluster.ts';
 import { isAccessDenied, isConflict } from '../../../ports/errors.ts';
 import type { CommandContext } from '../../command-context.ts';
 import { EXIT } from '../../exit-code.ts';
-import type { ClusterFlags } from '../../options/cluster-flags.ts';
-import { configOverrides } from '../../options/cluster-flags.ts';
+import { type DiffFormat, diffMarkdown } from '../../printers/diff-markdown.ts';
 import { parseValueOutput, printValue } from '../../printers/print-value.ts';
 import type { ClusterSession } from '../with-cluster.ts';
 import { withCluster } from '../with-cluster.ts';
-import { findRelease, readPages } from './read-release.ts';
+import { readPages } from './read-release.ts';
+import { readSubject } from './read-subject.ts';
 import { isAggregatedApiUnavailable, subresourcePath } from './run-sync.ts';
+import { type Invocation, type PreviewFlags, withTargetCluster } from './target-cluster.ts';
 
 /** Raw flags of `release diff`. */
-export interface DiffFlags extends ClusterFlags {
-  readonly output: string;
-  readonly targetContext?: string;
+export interface DiffFlags extends PreviewFlags {
+  readonly source?: boolean;
+  readonly applied?: boolean;
   readonly exitZero?: boolean;
 }
 
-/** Prints the differences between the live objects and the render. Returns the exit code: 1 if there are any. */
-export async function runDiff(name: string, flags: DiffFlags, context: CommandContext): Promise<number> {
-  const format = parseValueOutput(flags.output, ['diff']);
+/** Compares the live objects with the applied render or with a new one. Returns the exit code: 1 if they differ. */
+export async function runDiff(name: string | undefined, flags: DiffFlags, context: CommandContext): Promise<number> {
+  const format = parseValueOutput(flags.output, ['diff', 'markdown']);
+  const wantsPreview = (flags.source ?? flags.revision ?? flags.local ?? flags.filename) !== undefined;
   return withCluster('release diff', flags, context, async (session) => {
-    const { release } = await findRelease(session, name);
-    const fromOperator = flags.targetContext === undefined ? await diffViaOperator(session, release) : undefined;
-    const objects =
-      fromOperator ??
-      (await withTargetCluster({ session, flags, context }, release, (target) =>
-        diffLocally(session, release, target),
-      ));
-    const differing = objects.filter(({ state }) => state !== 'same');
-    if (format.kind === 'diff') {
-      await session.io.out(terminalSafe(diffText(differing)));
-      if (differing.length === 0) await session.io.err(`release ${name}: ${noDiffMessage(objects.length)}\n`);
-    } else {
-      await session.io.out(await printValue(objects, format));
-    }
-    return differing.length > 0 && flags.exitZero !== true ? EXIT.notHealthy : EXIT.ok;
+    const invocation = { session, flags, context, errorCode: 'DiffImpossible' } as const;
+    const subject = await readSubject(invocation, name);
+    const differs =
+      wantsPreview || (subject.release.spec.suspend && flags.applied !== true)
+        ? await (await import('./diff-preview.ts')).diffPreview(invocation, subject, format)
+        : await diffApplied(invocation, subject.release, format);
+    return differs && flags.exitZero !== true ? EXIT.notHealthy : EXIT.ok;
   });
+}
+
+/** Prints the drift from the applied render, and reports whether there is any. */
+async function diffApplied(invocation: Invocation, release: Release, format: DiffFormat): Promise<boolean> {
+  const { session, flags } = invocation;
+  const { namespace, name } = release.metadata;
+  const fromOperator = flags.targetContext === undefined ? await diffViaOperator(session, release) : undefined;
+  const objects =
+    fromOperator ?? (await withTargetCluster(invocation, release, (target) => diffLocally(session, release, target)));
+  const differing = objects.filter(({ state }) => state !== 'same');
+  if (format.kind === 'diff') {
+    await session.io.out(terminalSafe(diffText(differing)));
+    if (differing.length === 0) await session.io.err(`release ${name}: ${noDiffMessage(objects.length)}\n`);
+  } else if (format.kind === 'markdown') {
+    const summary = `${differing.length} of ${objects.length} objects differ from the applied render`;
+    await session.io.out(
+      diffMarkdown(
+        `${namespace}/${name}`,
+        summary,
+        differing.map((one) => diffText([one])),
+      ),
+    );
+  } else {
+    await session.io.out(await printValue(objects, format));
+  }
+  return differing.length > 0;
 }
 
 function noDiffMessage(count: number): string {
@@ -89,39 +109,5 @@ async function diffLocally(session: ClusterSession, release: Release, target: Cl
     if (!isAccessDenied(error)) throw error;
     const hint = 'ask an administrator for the edit role in this namespace, or for `get` on releases/diff';
     throw diffError(release, 'access to both the aggregated API and the stored render is forbidden', hint);
-  }
-}
-
-interface DiffInvocation {
-  readonly session: ClusterSession;
-  readonly flags: DiffFlags;
-  readonly context: CommandContext;
-}
-
-/**
- * Calls `work` with the target cluster. A remote one needs `--target-context`: its kubeconfig Secret is for the
- * operator.
- */
-async function withTargetCluster<Result>(
-  { session, flags, context }: DiffInvocation,
-  release: Release,
-  work: (target: Cluster) => Promise<Result>,
-): Promise<Result> {
-  const { name } = release.metadata;
-  if (flags.targetContext === undefined) {
-    const secret = release.spec.target?.kubeConfig?.secretRef.name;
-    if (secret === undefined) return work(session.connection.cluster);
-    const reason = `it targets the remote cluster in Secret ${secret}`;
-    throw new ConvoyError('DiffImpossible', {
-      name,
-      reason,
-      hint: 'select a context for that cluster with --target-context',
-    });
-  }
-  const connection = await context.connectCluster({ ...configOverrides(flags), context: flags.targetContext });
-  try {
-    return await work(connection.cluster);
-  } finally {
-    await connection.close();
   }
 }

@@ -43,7 +43,7 @@ function describe(release: Release, blockers: readonly string[], now: number): s
     ['Name', `${metadata.namespace}/${metadata.name}`],
     ['Source', sourceInfo(release.spec.source)?.summary ?? ''],
     ['Target', targetOf(release)],
-    ['Suspended', spec.suspend ? 'yes' : ''],
+    ['Suspended', spec.suspend ? `yes; \`convoy release diff ${metadata.name}\` shows what waits` : ''],
     ['Attempted', rendered(lastAttempted)],
     ['Phase', phaseOf(release)],
     ...blockers.map((line) => ['Waiting for', line] as const),

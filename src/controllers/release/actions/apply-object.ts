@@ -148,7 +148,11 @@ const IMMUTABLE =
   /immutable|updates to \w+ spec for fields other than|may not change once set|cannot be changed|cannot change roleRef/i;
 
 /** Reports whether to recreate an object: requires `force`, an immutable field, and a kind that is safe to delete. */
-function shouldRecreate(context: ReconcileContext, { ref }: RenderObject, error: unknown): boolean {
+export function shouldRecreate(
+  context: Pick<ReconcileContext, 'release'>,
+  { ref }: RenderObject,
+  error: unknown,
+): boolean {
   if (!context.release.spec.syncPolicy.force || isNeverRecreated(ref)) return false;
   return error instanceof ApiError && error.code === 422 && IMMUTABLE.test(error.message);
 }

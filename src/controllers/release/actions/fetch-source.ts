@@ -4,6 +4,7 @@ import { serverOf } from '../../../core/source/source-kinds.ts';
 import { SourceError } from '../../../ports/renderer.ts';
 import type { ReconcileContext } from '../reconcile-context.ts';
 import { SLOT_RETRY_DELAY } from '../release-limiter.ts';
+import { fetchPolled } from '../source/fetch-polled.ts';
 import { inputsDigest } from '../source/inputs-digest.ts';
 import { readSource } from '../source/read-source.ts';
 import { AGAIN, type StepResult, wait } from '../step-result.ts';
@@ -50,7 +51,7 @@ async function readNow(context: ReconcileContext): Promise<StepResult> {
   const { invalidations } = cache;
   context.polledRevision = undefined;
   try {
-    const content = await readSource(context);
+    const content = await readSource(context, (source, credentials) => fetchPolled(context, source, credentials));
     context.setContent(content);
     const { interval } = syncTimings(release);
     // If a tag has moved between the poll and the fetch, the poll wouldn't notice it moving back.

@@ -1,22 +1,22 @@
 import type { SourceSpecs } from '../../../core/source/source-kinds.ts';
 import type { ChartInputsRequest } from '../../../ports/renderer.ts';
-import type { ReconcileContext } from '../reconcile-context.ts';
 import { chartValues } from './chart-values.ts';
-import { fetchPolled } from './fetch-polled.ts';
 import { readCredentials } from './read-referenced.ts';
 import type { SourceContent } from './source-content.ts';
+import type { FetchSource, SourceContext } from './source-context.ts';
 
 /** Fetches a chart with its values and dependencies. Throws a SourceError. */
 export async function chartContent(
-  context: ReconcileContext,
+  context: SourceContext,
   helm: SourceSpecs['helm'],
   secret: string | undefined,
+  fetch: FetchSource,
 ): Promise<SourceContent> {
   // Read the values first, so that invalid values don't cost a download.
   const values = await chartValues(context, helm);
   const credentials = await chartCredentials(context, helm, secret);
   const { namespace } = context.release.metadata;
-  const chart = await fetchPolled(context, { kind: 'helm', helm, namespace }, credentials.chart);
+  const chart = await fetch({ kind: 'helm', helm, namespace }, credentials.chart);
   const inputs = await context.services.fetcher
     .fetchChartInputs({ helm, namespace, chart, credentials }, context.sourceSignal)
     .catch((error: unknown) => {
@@ -35,7 +35,7 @@ export async function chartContent(
 }
 
 async function chartCredentials(
-  context: ReconcileContext,
+  context: SourceContext,
   { valuesRepo, dependencyRepos = [] }: SourceSpecs['helm'],
   secret: string | undefined,
 ): Promise<ChartInputsRequest['credentials']> {

@@ -1,15 +1,16 @@
-import type { JsonMap } from '../../../core/object/fields.ts';
+import { asMap, type JsonMap } from '../../../core/object/fields.ts';
 import { hasSopsMetadata } from '../../../core/source/encrypted.ts';
 import { mergeValues, setValue } from '../../../core/source/helm-values.ts';
+import { PLACEHOLDER, withPlaceholders } from '../../../core/source/placeholders.ts';
 import type { SourceSpecs } from '../../../core/source/source-kinds.ts';
 import { SourceError, terminalError } from '../../../ports/renderer.ts';
-import type { ReconcileContext } from '../reconcile-context.ts';
 import { readReferenced, textOf } from './read-referenced.ts';
+import type { SourceContext } from './source-context.ts';
 
 type ValuesReference = NonNullable<SourceSpecs['helm']['valuesFrom']>[number];
 
 /** Merges `valuesFrom` in order, then `values`. Later fields win; lists are replaced. Throws a SourceError. */
-export async function chartValues(context: ReconcileContext, helm: SourceSpecs['helm']): Promise<JsonMap> {
+export async function chartValues(context: SourceContext, helm: SourceSpecs['helm']): Promise<JsonMap> {
   let values: JsonMap = {};
   for (const [index, reference] of (helm.valuesFrom ?? []).entries()) {
     const { kind, name, key, optional, targetPath } = reference;
@@ -23,7 +24,7 @@ export async function chartValues(context: ReconcileContext, helm: SourceSpecs['
     const merged =
       targetPath === undefined
         ? mergeValues(values, unencrypted(await parseValues(context, reference, text), where))
-        : setValue(values, targetPath, text);
+        : setValue(values, targetPath, context.placeholders && kind === 'Secret' ? PLACEHOLDER : text);
     if (merged === undefined)
       throw terminalError(`${where}.targetPath is not valid; write it like auth.password or hosts[0].name`);
     values = merged;
@@ -32,13 +33,14 @@ export async function chartValues(context: ReconcileContext, helm: SourceSpecs['
 }
 
 async function parseValues(
-  context: ReconcileContext,
+  context: SourceContext,
   { kind, name, key }: ValuesReference,
   text: string,
 ): Promise<JsonMap> {
   const slot = { group: context.release.metadata.namespace, signal: context.sourceSignal };
   try {
-    return await context.services.readValues(text, slot);
+    const values = await context.services.readValues(text, slot);
+    return context.placeholders && kind === 'Secret' ? asMap(withPlaceholders(values)) : values;
   } catch (error) {
     context.sourceSignal.throwIfAborted();
     const serverMessage = error instanceof Error ? error.message : 'they cannot be read';

@@ -1,7 +1,7 @@
 import { asMap } from '../../../core/object/fields.ts';
 import { SourceError } from '../../../ports/renderer.ts';
-import type { ReconcileContext } from '../reconcile-context.ts';
 import { readReferenced, textOf } from './read-referenced.ts';
+import type { SourceContext } from './source-context.ts';
 
 /** A line of `age-keygen`. Plugin identities don't match, because they name a program to run. */
 const IDENTITY = /(?<=^[ \t]{0,16})AGE-SECRET-KEY-\S+/gm;
@@ -11,7 +11,7 @@ const IDENTITY = /(?<=^[ \t]{0,16})AGE-SECRET-KEY-\S+/gm;
  *
  * @throws SourceError
  */
-export async function readIdentities(context: ReconcileContext): Promise<readonly string[] | undefined> {
+export async function readIdentities(context: SourceContext): Promise<readonly string[] | undefined> {
   const name = context.release.spec.decryption?.secretRef.name;
   if (name === undefined) return undefined;
   const secret = await readReferenced(context, { kind: 'Secret', name, where: 'spec.decryption.secretRef' });

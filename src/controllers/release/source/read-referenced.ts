@@ -5,7 +5,7 @@ import { CONFIG_MAPS, SECRETS } from '../../../core/object/resource-types.ts';
 import { isServiceAccountToken } from '../../../core/object/service-account-token.ts';
 import { isNotFound } from '../../../ports/errors.ts';
 import { type SourceCredentials, SourceError } from '../../../ports/renderer.ts';
-import type { ReconcileContext } from '../reconcile-context.ts';
+import type { SourceContext } from './source-context.ts';
 
 type ReferencedKind = 'ConfigMap' | 'Secret';
 
@@ -16,15 +16,15 @@ interface SpecReference {
   readonly where: string;
 }
 
-export async function readReferenced(context: ReconcileContext, reference: SpecReference): Promise<KubernetesObject>;
+export async function readReferenced(context: SourceContext, reference: SpecReference): Promise<KubernetesObject>;
 export async function readReferenced(
-  context: ReconcileContext,
+  context: SourceContext,
   reference: SpecReference,
   optional: boolean,
 ): Promise<KubernetesObject | undefined>;
 /** Reads a ConfigMap or Secret, always from the Release's namespace. */
 export async function readReferenced(
-  { services, release, signal }: ReconcileContext,
+  { services, release, signal }: SourceContext,
   { kind, name, where }: SpecReference,
   optional = false,
 ): Promise<KubernetesObject | undefined> {
@@ -52,7 +52,7 @@ export function textOf(object: KubernetesObject, key: string): string | undefine
 
 /** Reads the credentials in a Secret. Returns none if `name` is unset. */
 export async function readCredentials(
-  context: ReconcileContext,
+  context: SourceContext,
   name: string | undefined,
   where = 'secretRef of the source',
 ): Promise<SourceCredentials> {

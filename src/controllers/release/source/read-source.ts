@@ -1,24 +1,23 @@
 import { asMap, asString, field } from '../../../core/object/fields.ts';
 import { SOURCE_KIND_NAMES, type SourceSpecs, sourceInfo } from '../../../core/source/source-kinds.ts';
 import { SourceError } from '../../../ports/renderer.ts';
-import type { ReconcileContext } from '../reconcile-context.ts';
 import { chartContent } from './chart-content.ts';
-import { fetchPolled } from './fetch-polled.ts';
 import { readIdentities } from './read-identities.ts';
 import { readCredentials, readReferenced } from './read-referenced.ts';
 import type { SourceContent } from './source-content.ts';
+import type { FetchSource, SourceContext } from './source-context.ts';
 
 /**
  * Reads or fetches a Release's source.
  *
  * @throws SourceError with a hint
  */
-export async function readSource(context: ReconcileContext): Promise<SourceContent> {
+export async function readSource(context: SourceContext, fetch: FetchSource): Promise<SourceContent> {
   const identities = await readIdentities(context);
-  return { ...(await readContent(context)), identities };
+  return { ...(await readContent(context, fetch)), identities };
 }
 
-async function readContent(context: ReconcileContext): Promise<SourceContent> {
+async function readContent(context: SourceContext, fetch: FetchSource): Promise<SourceContent> {
   const { metadata, spec } = context.release;
   const info = sourceInfo(spec.source);
   if (info === undefined) {
@@ -31,9 +30,9 @@ async function readContent(context: ReconcileContext): Promise<SourceContent> {
     case 'configMap':
       return configMapContent(context, source.configMap);
     case 'helm':
-      return chartContent(context, source.helm, secretName);
+      return chartContent(context, source.helm, secretName, fetch);
     default: {
-      const artifact = await fetchPolled(context, source, await readCredentials(context, secretName));
+      const artifact = await fetch(source, await readCredentials(context, secretName));
       return { kind: 'folder', artifact, path: spec.kustomize?.path ?? '', revision: artifact.revision };
     }
   }
@@ -49,7 +48,7 @@ function inlineContent(inline: SourceSpecs['inline'], generation: number): Sourc
 const MANIFEST = /\.(yaml|yml|json)$/;
 
 async function configMapContent(
-  context: ReconcileContext,
+  context: SourceContext,
   { name, key }: SourceSpecs['configMap'],
 ): Promise<SourceContent> {
   const object = await readReferenced(context, { kind: 'ConfigMap', name, where: 'spec.source.configMap' });

@@ -1,11 +1,13 @@
+import { asMap } from '../../../core/object/fields.ts';
 import type { KubernetesObject } from '../../../core/object/kubernetes-object.ts';
 import { SECRETS } from '../../../core/object/resource-types.ts';
 import { isServiceAccountToken } from '../../../core/object/service-account-token.ts';
+import { withPlaceholders } from '../../../core/source/placeholders.ts';
 import { ApiError, isForbidden, TransportError } from '../../../ports/errors.ts';
 import { type RenderedObject, type RenderRequest, SecretNeeded, SourceError } from '../../../ports/renderer.ts';
 import { explainForbidden } from '../explain-forbidden.ts';
 import { ifExists } from '../if-exists.ts';
-import type { ReconcileContext } from '../reconcile-context.ts';
+import type { SourceContext } from './source-context.ts';
 
 /** Maximum number of Secrets that a chart can look up. Each costs one more run of Helm. */
 const MAX_LOOKUPS = 32;
@@ -21,7 +23,7 @@ export interface Documents {
 
 /** Renders a chart, reading each Secret that it looks up from the target cluster with the Release's permissions. */
 export async function renderWithLookups(
-  context: ReconcileContext,
+  context: SourceContext,
   request: Extract<RenderRequest, { kind: 'chart' }>,
 ): Promise<Documents> {
   const secrets: Record<string, KubernetesObject> = {};
@@ -36,7 +38,7 @@ export async function renderWithLookups(
     } catch (error) {
       if (!(error instanceof SecretNeeded)) throw error;
       const secret = await readSecret(context, error.key, secretValues);
-      secrets[error.key] = secret ?? {};
+      secrets[error.key] = asMap(context.placeholders ? withPlaceholders(secret) : secret);
       secretValues ||= secret !== undefined;
     }
   }
@@ -47,11 +49,7 @@ export async function renderWithLookups(
 }
 
 /** Reads a Secret. Throws if the read fails, because a chart would take an empty result as a cue to replace passwords. */
-async function readSecret(
-  context: ReconcileContext,
-  key: string,
-  hidden: boolean,
-): Promise<KubernetesObject | undefined> {
+async function readSecret(context: SourceContext, key: string, hidden: boolean): Promise<KubernetesObject | undefined> {
   const [, namespace, name] = KEY.exec(key) ?? [];
   if (namespace === undefined || name === undefined) return undefined;
   const { cluster } = await context.target();

@@ -91,6 +91,18 @@ export async function compareObject(
   if (live === undefined) return { kind: 'missing' };
   // Applying to a terminating object is pointless. It is reported as missing once it is deleted.
   if (isTerminating(live)) return { kind: 'same' };
+  const { differences, conflicts, fields } = await dryRunChanges(reader, rendered, live, { owner, ignored });
+  const added = await withoutDefaults(reader, live, addedFields(live, rendered, fields, ignored));
+  return comparisonOf(live, differences, conflicts, added);
+}
+
+/** Returns what an apply would change in a live object, the conflicts that it would force, and the compared fields. */
+export async function dryRunChanges(
+  reader: DriftReader,
+  rendered: KubernetesObject,
+  live: KubernetesObject,
+  { owner, ignored }: CompareOptions,
+): Promise<{ differences: readonly Difference[]; conflicts: readonly FieldConflict[]; fields: FieldTree }> {
   const scaled = replicasDiffer(rendered, live) && !ignored.includes(REPLICAS) && (await reader.isScaled(live));
   const desired = withLiveValues(
     rendered,
@@ -112,8 +124,7 @@ export async function compareObject(
   const result = 'object' in second ? second.object : live;
   const fields = comparedFields(rendered, live, result);
   const differences = [...ports.map((port) => surplus(live, port)), ...differencesIn(fields, live, result)];
-  const added = await withoutDefaults(reader, live, addedFields(live, rendered, fields, ignored));
-  return comparisonOf(live, differences, conflicts, added);
+  return { differences, conflicts, fields };
 }
 
 /** Returns each field once, however many managers share it. */
@@ -189,7 +200,8 @@ function conflictManagers(conflicts: readonly FieldConflict[]): ReadonlyMap<stri
   return managers;
 }
 
-function pathDrift(
+/** Formats a difference, masking the values of a Secret. */
+export function pathDrift(
   { path, live, wanted }: Difference,
   object: KubernetesObject,
   managers: readonly string[],
