@@ -15,8 +15,8 @@ export async function writeValues(
   decrypt: Decrypt,
 ): Promise<ValuesFiles> {
   const files = new Map<string, string>();
-  const write = async (name: string, content: Uint8Array | string): Promise<void> => {
-    const path = join(folder, `values-${files.size}.yaml`);
+  const write = async (name: string, content: Uint8Array | string, file = `values-${files.size}.yaml`) => {
+    const path = join(folder, file);
     await writeFile(path, content, { mode: 0o600 });
     files.set(path, name);
   };
@@ -25,7 +25,7 @@ export async function writeValues(
   if (defaults !== undefined) await write('values.yaml', defaults);
   for (const { name, text } of valueFiles) await write(name, (await decrypt(name, text)) ?? text);
   // JSON is YAML.
-  await write('spec.source.helm.values', canonicalJson(values));
+  await write('spec.source.helm.values', canonicalJson(values), 'values.json');
   return files;
 }
 
