@@ -39,7 +39,9 @@ export async function renderSubject(
         });
       if (revision !== undefined) return renderFirst(sourcesAt(release, revision), revision, render);
       if (snapshot === undefined) return render(release.spec.source);
-      const rendered = await render(localSource(release.spec.source, snapshot)).catch((error: unknown) => {
+      const source = localSource(release.spec.source, snapshot);
+      if (source === undefined) throw terminalError(`${local} has no Chart.yaml; give --local the chart's directory`);
+      const rendered = await render(source).catch((error: unknown) => {
         if (!(error instanceof SourceError)) throw error;
         throw terminalError(
           error.message.replaceAll(snapshot.url, `--local ${local}`).replace(/ at local@sha1:\w+/, ''),

@@ -25,6 +25,7 @@ test('a local directory keeps the path, and needs neither credentials nor a vers
   const local = { url: 'file:///a' };
   const git = { url, path: 'prod', ref: { tag: 'a' }, secretRef: { name: 'a' } };
   expect(localSource({ git }, { ...local, isChart: false })).toEqual({ git: { ...local, path: 'prod' } });
+  expect(localSource({ helm }, { ...local, isChart: false })).toBeUndefined();
   expect(localSource({ helm: { ...helm, version: '1' } }, { ...local, isChart: true })).toEqual({
     helm: { chart: '.', repo: { git: local } },
   });

@@ -48,12 +48,12 @@ export interface Snapshot {
   readonly isChart: boolean;
 }
 
-/** Returns the source with a local directory in place of its chart, repository or artifact. */
-export function localSource(source: Source, { url, isChart }: Snapshot): Source {
+/** Replaces the chart, repository or artifact with a directory. Returns undefined if that must be a chart but is none. */
+export function localSource(source: Source, { url, isChart }: Snapshot): Source | undefined {
   const local = ({ path = '' }: { readonly path?: string }): Git => ({ url, path });
   const inRepository = mapRepository(source, local);
   if (source.helm === undefined) return inRepository ?? { git: local(source.oci ?? {}) };
-  if (!isChart && inRepository !== undefined) return inRepository;
+  if (!isChart) return inRepository;
   const { version: _, ...helm } = source.helm;
   return { helm: { ...helm, chart: '.', repo: { git: { url } } } };
 }
