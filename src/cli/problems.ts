@@ -1,4 +1,5 @@
 import { GROUP } from '../core/api/group.ts';
+import { FLEET_LABEL } from '../core/fleet/member.ts';
 import { type HealthState, STATES_WORST_FIRST } from '../core/health/verdict.ts';
 import { asString, field, refOf } from '../core/object/fields.ts';
 import type { KubernetesObject } from '../core/object/kubernetes-object.ts';
@@ -74,7 +75,7 @@ function ownerChains(objects: readonly KubernetesObject[]): (object: KubernetesO
 
 /** Returns `KIND/NAMESPACE/NAME` of the Fleet that generated an object, or else of the Release that applied it. */
 function managerKey(object: KubernetesObject): string {
-  const fleet = asString(field(field(object['metadata'], 'labels'), `${GROUP}/fleet`));
+  const fleet = asString(field(field(object['metadata'], 'labels'), FLEET_LABEL));
   if (fleet !== '') return `Fleet/${refOf(object).namespace}/${fleet}`;
   return `Release/${releaseIdOf(object).split('/').slice(-2).join('/')}`;
 }
