@@ -98,7 +98,10 @@ describe('convoy install', () => {
 
   it('prints one List with -o json', async () => {
     const { out } = await run(['install', '--only', 'crds', '-o', 'json']);
-    expect(asMap(load(out))).toMatchObject({ kind: 'List', items: [{ kind: 'CustomResourceDefinition' }, {}, {}, {}] });
+    expect(asMap(load(out))).toMatchObject({
+      kind: 'List',
+      items: [{ kind: 'CustomResourceDefinition' }, {}, {}, {}, {}],
+    });
   });
 
   it.each([
