@@ -226,12 +226,12 @@ describe.skipIf(isSkipped)('dependencies', () => {
 describe.skipIf(isSkipped)('the output of a chart', () => {
   it('is post-rendered with its unnamed hooks, identical copies and unusual strings', async () => {
     const hook = configMap('{generateName: hook-, annotations: {helm.sh/hook: pre-install}}');
-    const copy = configMap('{name: copy, annotations: null}', '{a: "on", b: "010", c: "x\\u0085\\u007fy"}');
+    const copy = configMap('{name: copy, annotations: null}', '{a: "on", b: "010", c: "x\\u2028 y"}');
     const patches = [{ target: { annotationSelector: 'helm.sh/hook' }, patch: '- {op: add, path: /data/a, value: b}' }];
     const helm = app({ 'templates/a.yaml': [copy, copy, hook].join('---\n') });
     const objects = await render(helm, { kustomize: { patches, nameSuffix: '-x' } });
     expect(objects.map(({ metadata, data }) => [metadata, data])).toEqual([
-      [{ name: 'copy-x' }, { a: 'on', b: '010', c: 'x\u0085\u007fy' }],
+      [{ name: 'copy-x' }, { a: 'on', b: '010', c: 'x\u2028 y' }],
       [{ generateName: 'hook-', annotations: { 'helm.sh/hook': 'pre-install' } }, { a: 'b' }],
     ]);
   });

@@ -4,8 +4,8 @@ import type { RenderedObject } from '../../../ports/renderer.ts';
 
 /** Part of the temporary name of a hook with `generateName`. Kustomize requires a name. */
 const PLACEHOLDER = 'convoy-generated-name';
-/** Characters that JSON allows in a string, but YAML rejects or folds as line breaks. */
-const UNSAFE_IN_YAML = /[\u007f-\u009f\u2028\u2029\ufeff\ufffe\uffff]/g;
+/** Characters that JSON allows in a string, but Kustomize's YAML parser folds as line breaks. */
+const UNSAFE_IN_YAML = /[\u2028\u2029]/g;
 
 /** Returns rendered objects as a resource file. Identical copies, which Kustomize rejects, are written once. */
 export function resourcesOf(objects: readonly RenderedObject[]): string {
@@ -16,7 +16,7 @@ export function resourcesOf(objects: readonly RenderedObject[]): string {
   });
   return [...new Set(documents)]
     .join('')
-    .replace(UNSAFE_IN_YAML, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`);
+    .replace(UNSAFE_IN_YAML, (character) => `\\u${character.charCodeAt(0).toString(16)}`);
 }
 
 /** Removes the name that `resourcesOf` gave to an object without one. */
