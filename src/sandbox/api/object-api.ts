@@ -120,9 +120,11 @@ export class ObjectApi {
     }
     if (options.subresource === 'status') throw notFound(resource, name);
     const writer = this.#writer.writer(resource, options);
+    // Unlike a POST, an apply that creates the object ignores a resourceVersion.
+    const created = { ...applied, metadata: { ...applied.metadata, resourceVersion: '' } };
     return this.#writer.insert(
       resource,
-      applyFields(undefined, applied, { shape: resource.shape, writer, force: options.force }),
+      applyFields(undefined, created, { shape: resource.shape, writer, force: options.force }),
       options,
     );
   }

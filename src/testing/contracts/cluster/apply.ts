@@ -194,6 +194,14 @@ export const APPLY_CASES = [
     expect([code, reason]).toEqual([409, 'Conflict']);
   }),
 
+  test('an apply with resourceVersion 1 creates an object, but never changes one', async (env) => {
+    const create = (a: string) =>
+      env.cluster.apply(one(env, 'a'), configMap('a', { a }, { resourceVersion: '1' }), { fieldManager: 'one' });
+    const created = await create('1');
+    for (const value of ['1', '2']) expect((await apiErrorOf(create(value))).code).toBe(409);
+    expect(await env.cluster.get(one(env, 'a'))).toEqual(created);
+  }),
+
   test('an apply of managedFields is BadRequest', async (env) => {
     const applied = await apply(env, 'one', { a: '1' });
     const { code, reason } = await apiErrorOf(env.cluster.apply(one(env, 'a'), applied, { fieldManager: 'one' }));
