@@ -5,6 +5,15 @@ export interface FairQueueOptions<Key> {
   readonly groupOf?: (key: Key) => string;
   /** Maximum number of keys in flight per group, so that a stuck group can't occupy every worker. Default: no limit. */
   readonly perGroup?: number;
+  /** Reports whether a key that is being pushed goes before the other keys of its group. Default: none does. */
+  readonly hasPriority?: (key: Key) => boolean;
+}
+
+/** The queued keys of a group. */
+interface Group<Key> {
+  readonly keys: Set<Key>;
+  /** Those of `keys` that have priority. */
+  readonly first: Set<Key>;
 }
 
 /**
@@ -14,15 +23,21 @@ export interface FairQueueOptions<Key> {
 export class FairQueue<Key> {
   readonly #groupOf: (key: Key) => string;
   readonly #perGroup: number;
+  readonly #hasPriority: (key: Key) => boolean;
   /** Non-empty groups, in serving order. */
-  readonly #groups = new Map<string, Set<Key>>();
+  readonly #groups = new Map<string, Group<Key>>();
   /** Number of keys per group that were taken and aren't done. */
   readonly #inFlight = new Map<string, number>();
   #size = 0;
 
-  constructor({ groupOf = () => '', perGroup = Number.POSITIVE_INFINITY }: FairQueueOptions<Key> = {}) {
+  constructor({
+    groupOf = () => '',
+    perGroup = Number.POSITIVE_INFINITY,
+    hasPriority = () => false,
+  }: FairQueueOptions<Key> = {}) {
     this.#groupOf = groupOf;
     this.#perGroup = perGroup;
+    this.#hasPriority = hasPriority;
   }
 
   /** Number of queued keys, including those of groups at their limit. */
@@ -30,21 +45,21 @@ export class FairQueue<Key> {
     return this.#size;
   }
 
-  /** Adds a key. A key that is already queued keeps its position. */
+  /** Adds a key. A key that is already queued keeps its position, unless it has gained priority. */
   push(key: Key): void {
     const name = this.#groupOf(key);
-    const group = this.#groups.get(name);
-    if (group?.has(key)) return;
-    this.#size += 1;
-    if (group) group.add(key);
-    else this.#groups.set(name, new Set([key]));
+    const group = this.#groups.get(name) ?? { keys: new Set(), first: new Set() };
+    this.#groups.set(name, group);
+    if (!group.keys.has(key)) this.#size += 1;
+    group.keys.add(key);
+    if (this.#hasPriority(key)) group.first.add(key);
   }
 
   /** Returns the next key of a group below its limit. The caller must pass it to `done`. */
   take(): Key | undefined {
     for (const [name, group] of this.#groups) {
       const inFlight = this.#inFlight.get(name) ?? 0;
-      const [key] = group;
+      const [key] = group.first.size > 0 ? group.first : group.keys;
       if (inFlight >= this.#perGroup || key === undefined) continue;
       this.#remove(name, group, key);
       // Move the group to the back.
@@ -67,13 +82,14 @@ export class FairQueue<Key> {
   delete(key: Key): void {
     const name = this.#groupOf(key);
     const group = this.#groups.get(name);
-    if (group?.has(key)) this.#remove(name, group, key);
+    if (group?.keys.has(key)) this.#remove(name, group, key);
   }
 
-  #remove(name: string, group: Set<Key>, key: Key): void {
-    group.delete(key);
+  #remove(name: string, group: Group<Key>, key: Key): void {
+    group.keys.delete(key);
+    group.first.delete(key);
     this.#size -= 1;
-    if (group.size === 0) this.#groups.delete(name);
+    if (group.keys.size === 0) this.#groups.delete(name);
   }
 }
 
@@ -84,6 +100,6 @@ const NAMESPACE_SHARE = 1 / 4;
  * Returns options that group `namespace/name` keys by namespace and limit each namespace to a quarter of the workers,
  * so that one tenant's slow reconciles can't block the others.
  */
-export function sharedByNamespace(workers: number): Required<FairQueueOptions<string>> {
+export function sharedByNamespace(workers: number): Required<Omit<FairQueueOptions<string>, 'hasPriority'>> {
   return { groupOf: (key) => splitKey(key).namespace, perGroup: Math.ceil(workers * NAMESPACE_SHARE) };
 }

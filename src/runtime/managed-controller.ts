@@ -42,6 +42,8 @@ export interface WorkerOptions {
   readonly workers?: number;
   /** Default: `controllerRateLimiter`. */
   readonly rateLimiter?: RateLimiter<string>;
+  /** Reports whether a key goes before the other queued keys of its namespace. */
+  readonly hasPriority?: (key: string) => boolean;
 }
 
 export interface ManagedControllerOptions extends WorkerOptions {
@@ -81,10 +83,15 @@ export class ManagedController implements Runnable {
   };
 
   async run(signal: AbortSignal): Promise<void> {
-    const { context, workers = 1, rateLimiter } = this.#options;
+    const { context, workers = 1, rateLimiter, hasPriority = () => false } = this.#options;
     const { clock, log, telemetry, ownership } = context;
     const { name } = this;
-    const queue = new WorkQueue<string>({ clock, ...sharedByNamespace(workers), ...(rateLimiter && { rateLimiter }) });
+    const queue = new WorkQueue<string>({
+      clock,
+      ...sharedByNamespace(workers),
+      hasPriority,
+      ...(rateLimiter && { rateLimiter }),
+    });
     const controller = new Controller<string>({
       name,
       clock,

@@ -361,3 +361,17 @@ describe('any sequence of queue operations', () => {
     );
   });
 });
+
+it('a key with priority overtakes the keys of its own group only, even if it was already queued', async () => {
+  const urgent = new Set(['a3']);
+  const queue = new WorkQueue<string>({
+    clock: new FakeClock(),
+    groupOf: (key) => key.charAt(0),
+    hasPriority: (key) => urgent.has(key),
+  });
+  for (const key of ['a1', 'a2', 'a3', 'b1']) queue.add(key);
+  urgent.add('a2');
+  queue.add('a2');
+  expect(await Promise.all([queue.get(), queue.get(), queue.get(), queue.get()])).toEqual(['a3', 'b1', 'a2', 'a1']);
+  expect(queue.stats).toMatchObject({ depth: 0, adds: 4 });
+});

@@ -60,8 +60,8 @@ export class WorkQueue<Key> {
   }
 
   add(key: Key): void {
-    if (this.#shuttingDown || this.#dirty.has(key)) return;
-    this.#adds += 1;
+    if (this.#shuttingDown) return;
+    if (!this.#dirty.has(key)) this.#adds += 1;
     this.#dirty.add(key);
     if (this.#processing.has(key)) return;
     this.#queue.push(key);
