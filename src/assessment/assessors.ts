@@ -61,7 +61,7 @@ export class Assessors {
     const { reader, limiter } = cluster;
     const clock = this.#clock;
     const readers = {
-      causes: new Causes(clock, reader, limiter),
+      causes: new Causes(clock, cluster),
       related: new RelatedObjects({ clock, cluster: reader, limiter, cache: new RelatedCache(clock), owner: '' }),
     };
     this.#shared.set(cluster, readers);

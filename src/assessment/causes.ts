@@ -1,14 +1,17 @@
+import type { SharedCluster } from '../clusters/cluster-cache.ts';
 import type { ClusterLimiter } from '../clusters/cluster-limiter.ts';
 import { findCause } from '../core/health/index.ts';
 import { asList, asMap, asString, field, isMap, refOf } from '../core/object/fields.ts';
 import type { KubernetesObject, ResourceKind } from '../core/object/kubernetes-object.ts';
 import { type LabelSelector, selectorText } from '../core/object/label-selector.ts';
+import { readMetadata } from '../core/object/metadata.ts';
 import { ObjectIndex } from '../core/object/object-index.ts';
 import type { Clock } from '../ports/clock.ts';
 import type { Cluster } from '../ports/cluster.ts';
 import { metadataOf } from '../runtime/object-key.ts';
 import { withTimeout } from '../runtime/with-timeout.ts';
 import { EVENTS, ownedKinds } from './owned-kinds.ts';
+import { WarningEvents } from './warning-events.ts';
 
 /** Finds out why objects are unhealthy. */
 export interface CauseReader {
@@ -42,12 +45,14 @@ export class Causes implements CauseReader {
   readonly #clock: Clock;
   readonly #cluster: Pick<Cluster, 'list'>;
   readonly #limiter: Pick<ClusterLimiter, 'read'>;
+  readonly #warnings: WarningEvents;
   /** By uid of the unhealthy object. */
   readonly #entries = new Map<string, CachedCause>();
 
-  constructor(clock: Clock, cluster: Pick<Cluster, 'list'>, limiter: Pick<ClusterLimiter, 'read'>) {
+  constructor(clock: Clock, { reader, limiter, signal }: SharedCluster) {
     this.#clock = clock;
-    this.#cluster = cluster;
+    this.#cluster = reader;
+    this.#warnings = new WarningEvents(clock, reader, signal);
     this.#limiter = limiter;
   }
 
@@ -99,9 +104,10 @@ export class Causes implements CauseReader {
 
   async #events(objects: readonly KubernetesObject[], signal: AbortSignal): Promise<readonly KubernetesObject[]> {
     const lists = objects.map((object) => {
-      const { uid, namespace } = metadataOf(object);
-      const fieldSelector = `type=Warning,involvedObject.uid=${asString(uid)}`;
-      return this.#list(EVENTS, asString(namespace) || 'default', { fieldSelector }, signal);
+      const metadata = readMetadata(object);
+      const namespace = metadata.namespace || 'default';
+      const fieldSelector = `type=Warning,involvedObject.uid=${metadata.uid}`;
+      return this.#warnings.about(namespace, metadata.uid) ?? this.#list(EVENTS, namespace, { fieldSelector }, signal);
     });
     return (await Promise.all(lists)).flat();
   }

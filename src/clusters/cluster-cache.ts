@@ -12,6 +12,8 @@ export interface SharedCluster {
   readonly reader: Cluster;
   readonly limiter: ClusterLimiter;
   readonly reachability: Reachability;
+  /** Aborts when the last subscriber has left, or on shutdown. */
+  readonly signal: AbortSignal;
 }
 
 /** A cluster with the clients of one subscriber. */
@@ -118,7 +120,9 @@ export class ClusterCache {
   #open({ key, reader }: ClusterAccess): OpenCluster {
     const subscribers = new Map<string, ClusterSubscriber>();
     const closed = new AbortController();
+    const signal = AbortSignal.any([this.#signal, closed.signal]);
     const cluster = {
+      signal,
       key,
       reader,
       subscribers,
@@ -130,7 +134,7 @@ export class ClusterCache {
         onChange: () => {
           for (const subscriber of subscribers.values()) subscriber.wake();
         },
-        signal: AbortSignal.any([this.#signal, closed.signal]),
+        signal,
       }),
     };
     this.#clusters.set(key, cluster);

@@ -1,4 +1,5 @@
 import { afterEach, describe, expect, it } from 'vitest';
+import { ApiError } from '../../ports/errors.ts';
 import { HealthHarness, RENDER } from './release-health.fixture.ts';
 
 const SECOND = 1_000;
@@ -96,8 +97,7 @@ describe('the cause of an unhealthy workload', () => {
     expect(harness.healthy()).toMatch(/^False Degraded: .*pod web-new-pod ImagePullBackOff: registry says no$/);
   });
 
-  it('is a Warning Event if no container state explains it', async () => {
-    await begin();
+  function failToMount(): void {
     const { uid } = harness.targetApi.store.get('/pods', 'default', 'web-new-pod')?.metadata ?? { uid: '' };
     harness.create({
       apiVersion: 'v1',
@@ -108,8 +108,34 @@ describe('the cause of an unhealthy workload', () => {
       message: 'no such volume',
       involvedObject: { apiVersion: 'v1', kind: 'Pod', namespace: 'default', name: 'web-new-pod', uid },
     });
+  }
+
+  it('is a Warning Event if no container state explains it', async () => {
+    await begin();
+    failToMount();
     await harness.advance(2 * SECOND);
     expect(harness.entries()[0]?.message).toBe('no replica is ready: pod web-new-pod FailedMount: no such volume');
+  });
+
+  it('comes from a watch of Events, not from lists, while searches keep coming', async () => {
+    await begin();
+    await harness.advance(MINUTE);
+    harness.target.calls.length = 0;
+    failToMount();
+    await harness.advance(MINUTE);
+    expect(harness.entries()[0]?.message).toContain('FailedMount: no such volume');
+    expect(harness.target.calls.filter(({ verb, resource }) => verb === 'list' && resource === 'events')).toEqual([]);
+  });
+
+  it('comes from lists of Events if they cannot be watched', async () => {
+    harness.target.fault = ({ verb, resource }) => {
+      if (verb === 'watch' && resource === 'events') throw new ApiError('forbidden', 403, 'Forbidden');
+    };
+    await begin();
+    await harness.advance(MINUTE);
+    failToMount();
+    await harness.advance(MINUTE);
+    expect(harness.entries()[0]?.message).toContain('FailedMount: no such volume');
   });
 
   it('keeps its last value while Pods cannot be listed', async () => {
