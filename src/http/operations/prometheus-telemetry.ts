@@ -1,6 +1,7 @@
 import { Counter, collectDefaultMetrics, Gauge, Registry } from 'prom-client';
 import type { Release, ReleaseInventory } from '../../core/api/index.ts';
 import { type HealthState, STATES_WORST_FIRST } from '../../core/health/index.ts';
+import { HOUR } from '../../core/object/time-units.ts';
 import { countsForHealth } from '../../core/release/inventory/index.ts';
 import type { Counters, Histograms, QueueStats, ServiceInfo, Telemetry } from '../../ports/telemetry.ts';
 import { type Definitions, PrometheusMetrics } from './prometheus-metrics.ts';
@@ -43,7 +44,11 @@ export class PrometheusTelemetry extends PrometheusMetrics implements Telemetry 
   constructor() {
     super(new Registry(), COUNTERS, HISTOGRAMS);
     addQueues([this.registry], this.#queues);
-    collectDefaultMetrics({ register: this.registry });
+    // The event loop's percentiles need a timer that wakes an idle process 100 times a second, and it can't be disabled.
+    collectDefaultMetrics({ register: this.registry, eventLoopMonitoringPrecision: HOUR });
+    for (const statistic of ['min', 'max', 'mean', 'stddev', 'p50', 'p90', 'p99']) {
+      this.registry.removeSingleMetric(`nodejs_eventloop_lag_${statistic}_seconds`);
+    }
   }
 
   addQueue(controller: string, stats: () => QueueStats): () => void {
