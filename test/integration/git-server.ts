@@ -10,6 +10,8 @@ export interface GitServer {
   commit(object: KubernetesObject): string;
   /** Adds or replaces files on `main`, and returns the revision. */
   commitFiles(files: Readonly<Record<string, string | Buffer>>): string;
+  /** Returns the number of polls and fetches so far. */
+  requests(): number;
   close(): Promise<void>;
 }
 
@@ -17,10 +19,12 @@ export interface GitServer {
 export async function startGitServer(folder: string, token?: string): Promise<GitServer> {
   const env = { ...process.env, GIT_PROTOCOL: 'version=2' };
   const git = (command: string, input = '') => execFileSync('git', command.split(' '), { cwd: folder, input, env });
+  let requests = 0;
   const handle = ({ headers, method, body, text, write, end }: Exchange): void => {
     if (token !== undefined && headers.authorization !== `Bearer ${token}`) {
       text(401, '');
     } else if (method === 'GET') {
+      requests += 1;
       text(200, String(git('upload-pack --advertise-refs .')), {
         'content-type': 'application/x-git-upload-pack-advertisement',
       });
@@ -40,5 +44,11 @@ export async function startGitServer(folder: string, token?: string): Promise<Gi
   };
   git('init -b main');
   const { url, close } = await startHttpServer({ protocol: 'plain', handle });
-  return { url, commit: (object) => commitFiles({ 'a.yaml': JSON.stringify(object) }), commitFiles, close };
+  return {
+    url,
+    commit: (object) => commitFiles({ 'a.yaml': JSON.stringify(object) }),
+    commitFiles,
+    requests: () => requests,
+    close,
+  };
 }

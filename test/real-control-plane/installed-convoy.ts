@@ -31,6 +31,8 @@ export interface InstallOptions {
   readonly env?: Readonly<Record<string, string>>;
   /** Objects to apply before installing convoy. */
   readonly before?: readonly KubernetesObject[];
+  /** Arguments of Node that start the operator. Default: the entry point in `src`. */
+  readonly entry?: readonly string[];
 }
 
 /** A real control plane with RBAC, with the output of `convoy install` applied. */
@@ -130,7 +132,7 @@ export async function installConvoy(options: InstallOptions = {}): Promise<Insta
       `--cache-dir=${join(folder, 'cache')}`,
       ...(options.operator ?? []),
     ];
-    const child = spawn(process.execPath, [MAIN, ...words], {
+    const child = spawn(process.execPath, [...(options.entry ?? [MAIN]), ...words], {
       stdio: ['ignore', 'ignore', 'pipe'],
       env: {
         ...options.env,
