@@ -2,6 +2,7 @@
  * Measures how long the controller and observer take to make new Releases healthy. The sandbox is a separate process.
  * Options: --releases N (default 1,000), --resources N per Release (default 10).
  */
+
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
@@ -10,6 +11,7 @@ import { parseArgs } from 'node:util';
 import { connectCluster, loadClusterConfig, realSystem } from '../src/adapters/kube/index.ts';
 import { nodeClock } from '../src/apps/node-clock.ts';
 import { releaseObserver } from '../src/apps/operator/release-observer.ts';
+import { Baselines } from '../src/clusters/baselines.ts';
 import { RELEASE_INDEXES, releaseController } from '../src/controllers/release/index.ts';
 import {
   API_VERSION,
@@ -23,6 +25,7 @@ import { INVENTORY_INDEXES } from '../src/core/release/inventory/inventory-index
 import type { Cluster, ResourcePath } from '../src/ports/cluster.ts';
 import { type Logger, NO_LOG } from '../src/ports/logger.ts';
 import { Informer } from '../src/runtime/informer.ts';
+import { WriteSerializer } from '../src/runtime/write-serializer.ts';
 import { clientsOf, clustersOf } from '../src/testing/cluster-clients.ts';
 import { controllerContext } from '../src/testing/controller-context.ts';
 import { directRuleRunner } from '../src/testing/direct-rule-runner.ts';
@@ -100,6 +103,8 @@ const shared = {
   operatorNamespace: 'default',
   clock: nodeClock,
   clients: clientsOf(cluster),
+  baselines: new Baselines(),
+  statusWrites: new WriteSerializer(nodeClock),
   events: { record: () => {}, flush: async () => {} },
   installation: 'bench',
 };

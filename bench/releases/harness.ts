@@ -5,11 +5,13 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { connectCluster, loadClusterConfig, realSystem } from '../../src/adapters/kube/index.ts';
 import { nodeClock } from '../../src/apps/node-clock.ts';
 import { releaseObserver } from '../../src/apps/operator/release-observer.ts';
+import { Baselines } from '../../src/clusters/baselines.ts';
 import { GLOBAL_HEALTH_RULE_SETS, HEALTH_RULE_SETS, INVENTORIES, RELEASES } from '../../src/core/api/index.ts';
 import { INVENTORY_INDEXES } from '../../src/core/release/inventory/inventory-index.ts';
 import type { Cluster, ResourcePath } from '../../src/ports/cluster.ts';
 import { type Logger, NO_LOG } from '../../src/ports/logger.ts';
 import { Informer } from '../../src/runtime/informer.ts';
+import { WriteSerializer } from '../../src/runtime/write-serializer.ts';
 import { clientsOf, clustersOf } from '../../src/testing/cluster-clients.ts';
 import { controllerContext } from '../../src/testing/controller-context.ts';
 import { directRuleRunner } from '../../src/testing/direct-rule-runner.ts';
@@ -79,6 +81,8 @@ export function startObserver(cluster: Cluster, drift: boolean): RunningObserver
   };
   const seen = new Set<string>();
   const running = releaseObserver(controllerContext(nodeClock, { log: logInto(seen) }), {
+    baselines: new Baselines(),
+    statusWrites: new WriteSerializer(nodeClock),
     operatorNamespace: 'default',
     home: cluster,
     ruleRunner: directRuleRunner(),

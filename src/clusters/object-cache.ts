@@ -1,4 +1,4 @@
-import type { ResourceKind } from '../core/object/kubernetes-object.ts';
+import type { KubernetesObject, ResourceKind } from '../core/object/kubernetes-object.ts';
 import type { Projection } from '../core/object/projection.ts';
 import type { Clock } from '../ports/clock.ts';
 import { pause } from '../runtime/pause.ts';
@@ -10,8 +10,8 @@ export interface ObjectCacheOptions {
   readonly scope: WatchScope;
   /** Called when a list or watch fails, before the retry. */
   readonly onError: (access: ClusterAccess, kind: ResourceKind, error: Error) => void;
-  /** Returns a short digest. Required for `ObjectChange.content`. */
-  readonly digest?: ((text: string) => string) | undefined;
+  /** Returns the digest of an object's content. Required for `ObjectChange.content`. */
+  readonly digest?: ((object: KubernetesObject) => string) | undefined;
 }
 
 /** A user of cached objects, for example the health reconciler of one Release. */

@@ -1,4 +1,3 @@
-import { canonicalJson } from '../core/object/canonical-json.ts';
 import { asString } from '../core/object/fields.ts';
 import type { KubernetesObject, ResourceKind } from '../core/object/kubernetes-object.ts';
 import { differs, type Projection } from '../core/object/projection.ts';
@@ -48,8 +47,8 @@ export interface WatchedKindOptions {
   readonly onError: (error: Error) => void;
   /** Called when `isAccessDenied` becomes true. */
   readonly onForbidden: () => void;
-  /** Returns a short digest; without it `ObjectChange.content` stays unknown. */
-  readonly digest: ((text: string) => string) | undefined;
+  /** Returns the digest of an object's content; without it `ObjectChange.content` stays unknown. */
+  readonly digest: ((object: KubernetesObject) => string) | undefined;
 }
 
 const NONE: ReadonlySet<string> = new Set();
@@ -87,7 +86,7 @@ export class WatchedKind {
       ...(scope.labelSelector !== undefined && { labelSelector: scope.labelSelector }),
       transform: (object) => {
         const projected = this.project(object);
-        if (digest !== undefined) this.#digests.set(projected, digest(contentOf(object)));
+        if (digest !== undefined) this.#digests.set(projected, digest(object));
         return projected;
       },
       onError: (error) => {
@@ -241,16 +240,4 @@ export class WatchedKind {
     if (this.#deleted.size >= MAX_DELETED && oldest !== undefined) this.#deleted.delete(oldest);
     this.#deleted.set(asString(metadataOf(object)['uid']), object);
   }
-}
-
-/** Serializes an object without its status and the metadata that every write changes. */
-function contentOf(object: KubernetesObject): string {
-  const { status: _status, metadata: _metadata, ...rest } = object;
-  const {
-    resourceVersion: _version,
-    generation: _generation,
-    managedFields: _managed,
-    ...metadata
-  } = metadataOf(object);
-  return canonicalJson([rest, metadata]);
 }

@@ -1,4 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
+import { Baselines } from '../../src/clusters/baselines.ts';
 import { ClusterCache } from '../../src/clusters/cluster-cache.ts';
 import { DriftReconciler } from '../../src/controllers/drift/drift-reconciler.ts';
 import { ReleaseHarness } from '../../src/controllers/release/release-harness.fixture.ts';
@@ -8,6 +9,7 @@ import { MINUTE, SECOND } from '../../src/core/object/time-units.ts';
 import { INVENTORY_INDEXES } from '../../src/core/release/inventory/inventory-index.ts';
 import { Indexer } from '../../src/runtime/indexer.ts';
 import { sha256 } from '../../src/runtime/sha256.ts';
+import { WriteSerializer } from '../../src/runtime/write-serializer.ts';
 import type { ApiObject } from '../../src/sandbox/objects/api-object.ts';
 
 const web = {
@@ -45,6 +47,8 @@ class Harness {
   constructor() {
     const { env } = this;
     this.drift = new DriftReconciler({
+      baselines: new Baselines(),
+      statusWrites: new WriteSerializer(env.clock),
       clock: env.clock,
       home: env.cluster,
       operatorNamespace: env.services.operatorNamespace,
@@ -56,6 +60,7 @@ class Harness {
       contents: {
         of: async (_subscriber, _access, entries) =>
           new Map(entries.map((entry) => [keyOf(entry), `${this.#changes}`])),
+        current: () => '',
         unsubscribe: () => {},
       },
       events: env.services.events,

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { releaseObserver } from '../../src/apps/operator/release-observer.ts';
+import { Baselines } from '../../src/clusters/baselines.ts';
 import {
   API_VERSION,
   GLOBAL_HEALTH_RULE_SETS,
@@ -19,6 +20,7 @@ import { INVENTORY_INDEXES } from '../../src/core/release/inventory/inventory-in
 import { ownerOf } from '../../src/core/release/ownership.ts';
 import type { Cluster, ResourcePath } from '../../src/ports/cluster.ts';
 import { Informer } from '../../src/runtime/informer.ts';
+import { WriteSerializer } from '../../src/runtime/write-serializer.ts';
 import { clientsOf, clustersOf } from '../../src/testing/cluster-clients.ts';
 import { installOwnCrds } from '../../src/testing/contracts/own-kinds.contract.ts';
 import { controllerContext } from '../../src/testing/controller-context.ts';
@@ -227,6 +229,8 @@ function run(signal: AbortSignal): Promise<unknown> {
     localRuleSets: informer(HEALTH_RULE_SETS),
   };
   const running = releaseObserver(controllerContext(clock), {
+    baselines: new Baselines(),
+    statusWrites: new WriteSerializer(clock),
     operatorNamespace: 'default',
     home: cluster,
     ruleRunner: directRuleRunner(),

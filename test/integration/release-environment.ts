@@ -1,5 +1,6 @@
 import { releaseObserver } from '../../src/apps/operator/release-observer.ts';
 import { catalogue } from '../../src/catalogue/index.ts';
+import { Baselines } from '../../src/clusters/baselines.ts';
 import { RELEASE_INDEXES, releaseController } from '../../src/controllers/release/index.ts';
 import {
   API_VERSION,
@@ -19,6 +20,7 @@ import type { ResourcePath } from '../../src/ports/cluster.ts';
 import type { KubernetesEvent } from '../../src/ports/events.ts';
 import type { IndexFunction } from '../../src/runtime/indexer.ts';
 import { Informer } from '../../src/runtime/informer.ts';
+import { WriteSerializer } from '../../src/runtime/write-serializer.ts';
 import { emptyApi } from '../../src/sandbox/api/object-api.fixture.ts';
 import { startControllers } from '../../src/sandbox/controllers/start-controllers.ts';
 import { serveCrds } from '../../src/sandbox/crd/serve-crds.ts';
@@ -80,6 +82,8 @@ export class RunningReleases {
       operatorNamespace: 'default',
       clients: clientsOf(cluster),
       events,
+      baselines: new Baselines(),
+      statusWrites: new WriteSerializer(clock),
       installation: 'test',
       informers,
     };

@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { beforeAll, describe, expect, it } from 'vitest';
+import { Baselines } from '../../src/clusters/baselines.ts';
 import { NODE_SERVICES } from '../../src/controllers/release/index.ts';
 import { ReleaseCaches } from '../../src/controllers/release/release-cache.ts';
 import { ReleaseReconciler } from '../../src/controllers/release/release-reconciler.ts';
@@ -20,7 +21,9 @@ import { INVENTORY_INDEXES } from '../../src/core/release/inventory/inventory-in
 import type { Cluster, ObjectPath } from '../../src/ports/cluster.ts';
 import { ignoreNotFound } from '../../src/ports/errors.ts';
 import { NO_LOG } from '../../src/ports/logger.ts';
+import { AdaptiveLimiter } from '../../src/runtime/adaptive-limiter.ts';
 import { Indexer } from '../../src/runtime/indexer.ts';
+import { WriteSerializer } from '../../src/runtime/write-serializer.ts';
 import { clientsOf } from '../../src/testing/cluster-clients.ts';
 import { installOwnCrds } from '../../src/testing/contracts/own-kinds.contract.ts';
 import type { FakeClock } from '../../src/testing/fake-clock.ts';
@@ -102,6 +105,8 @@ class Environment {
       renderer: new FakeRenderer(),
       readValues: async () => ({}),
       events: { record: () => {}, flush: async () => {} },
+      baselines: new Baselines(),
+      statusWrites: new WriteSerializer(clock),
       installation: 'home',
       releases: new Indexer(),
       inventories: new Indexer(INVENTORY_INDEXES),
@@ -109,6 +114,7 @@ class Environment {
       fetches: { acquire: async () => () => {} },
       renders: { tryAcquire: () => () => {} },
       crossNamespace: true,
+      attempts: new AdaptiveLimiter(clock),
       mayAct: () => true,
     };
     this.#reconciler = new ReleaseReconciler({ services, caches: new ReleaseCaches() });
@@ -323,9 +329,11 @@ export function releaseContract(name: string, start: () => Promise<ReleaseServer
 
     it('one rejected object keeps the others of its stage from being applied', async () => {
       const env = await Environment.start('refused');
+      await env.release([config('a', { v: '1' })]);
+      await env.run();
       await env.release([config('a', {}), deployment('bad', 'bad', { selector: { matchLabels: { app: 'other' } } })]);
       await env.run();
-      expect([await env.ready(), await env.find('ConfigMap', 'a')]).toEqual(['False ApplyFailed', undefined]);
+      expect([await env.ready(), await env.data('a')]).toEqual(['False ApplyFailed', { v: '1' }]);
       expect(await env.message()).toContain('apps/v1 Deployment refused/bad');
     });
 

@@ -1,5 +1,6 @@
 import type { RequestListener } from 'node:http';
 import type { ControllerName, OperatorOptions } from '../../cli/operator.ts';
+import type { Baselines } from '../../clusters/baselines.ts';
 import type { ClusterClients } from '../../clusters/cluster-access.ts';
 import type { ClusterCache } from '../../clusters/cluster-cache.ts';
 import type { ParseYaml } from '../../core/health/read-k0rdent-rules.ts';
@@ -15,6 +16,7 @@ import type { SlotOptions } from '../../ports/source-tools.ts';
 import type { ControllerContext } from '../../runtime/controller-builder.ts';
 import type { Informer } from '../../runtime/informer.ts';
 import type { Runnable } from '../../runtime/manager.ts';
+import type { WriteSerializer } from '../../runtime/write-serializer.ts';
 import type { RecoveryConfig } from '../recovery/recovery-config.ts';
 import type { CachedKind } from './shared-informers.ts';
 import type { SyncRequests } from './sync-requests.ts';
@@ -67,6 +69,9 @@ export interface OperatorContext
   /** `--installation-id`, or the uid of the namespace kube-system; '' if only recovery runs. */
   readonly installation: string;
   readonly syncs: SyncRequests;
+  /** Shared by the release, health and drift controllers of the process. */
+  readonly baselines: Baselines;
+  readonly statusWrites: WriteSerializer;
 }
 
 /** The runnables of a module. */

@@ -1,7 +1,8 @@
-import { createHash } from 'node:crypto';
 import { Assessors } from '../../assessment/assessors.ts';
 import { RuleSetCache } from '../../assessment/rule-set-cache.ts';
+import type { Baselines } from '../../clusters/baselines.ts';
 import type { ClusterCache } from '../../clusters/cluster-cache.ts';
+import { contentDigest } from '../../clusters/content-digest.ts';
 import { ObjectCache } from '../../clusters/object-cache.ts';
 import type { WatchScope } from '../../clusters/watched-kind.ts';
 import { driftController } from '../../controllers/drift/index.ts';
@@ -16,6 +17,7 @@ import type { RuleRunner } from '../../ports/rule-runner.ts';
 import type { ControllerContext } from '../../runtime/controller-builder.ts';
 import type { Informer } from '../../runtime/informer.ts';
 import type { Runnable } from '../../runtime/manager.ts';
+import type { WriteSerializer } from '../../runtime/write-serializer.ts';
 
 export interface ReleaseObserverOptions {
   /** The cluster that stores the Releases. */
@@ -33,6 +35,9 @@ export interface ReleaseObserverOptions {
   readonly clusters: ClusterCache;
   readonly ruleRunner: RuleRunner;
   readonly events: EventRecorder;
+  /** Shared by the release, health and drift controllers of the process. */
+  readonly baselines: Baselines;
+  readonly statusWrites: WriteSerializer;
   /** Installation ID: distinguishes the objects of two home clusters that share a target cluster. */
   readonly installation: string;
   readonly requestSync: (release: string, reason: 'Observed' | 'Drift') => void;
@@ -47,11 +52,6 @@ const APPLIED_OBJECTS: WatchScope = {
   keepsDeleted: hasFinished,
 };
 
-/** Returns a 96-bit digest. A collision only delays drift detection until the hourly check. */
-function shortDigest(text: string): string {
-  return createHash('sha256').update(text).digest('base64').slice(0, 16);
-}
-
 /** Returns the health and drift controllers, which share their caches. */
 export function releaseObserver(context: ControllerContext, options: ReleaseObserverOptions): Runnable {
   const { informers, clusters, ruleRunner: runner, drift = true } = options;
@@ -59,7 +59,7 @@ export function releaseObserver(context: ControllerContext, options: ReleaseObse
   const objects = new ObjectCache({
     clock,
     scope: APPLIED_OBJECTS,
-    digest: drift ? shortDigest : undefined,
+    digest: drift ? contentDigest : undefined,
     onError: ({ key }, { group, kind }, error) => {
       if (error instanceof TransportError) clusters.get(key)?.reachability.recheck();
       // Debug level: the affected Releases report the error in their status.

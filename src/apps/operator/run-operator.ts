@@ -1,4 +1,5 @@
 import { isRecoveryOnly, type OperatorOptions } from '../../cli/operator.ts';
+import { Baselines } from '../../clusters/baselines.ts';
 import { ClusterCache } from '../../clusters/cluster-cache.ts';
 import { asString, field } from '../../core/object/fields.ts';
 import { NAMESPACES } from '../../core/object/resource-types.ts';
@@ -12,6 +13,7 @@ import { Manager, type Runnable } from '../../runtime/manager.ts';
 import { OWNS_ALL, ShardOwnership } from '../../runtime/ownership.ts';
 import { pause } from '../../runtime/pause.ts';
 import { Shards } from '../../runtime/shards.ts';
+import { WriteSerializer } from '../../runtime/write-serializer.ts';
 import { instrumentCluster } from './instrument-cluster.ts';
 import { fleets } from './modules/fleets.ts';
 import { recovery, recoveryWithReleases } from './modules/recovery.ts';
@@ -97,6 +99,8 @@ export async function operate(
         metrics,
         ownership: shards ?? OWNS_ALL,
         installation,
+        baselines: new Baselines(),
+        statusWrites: new WriteSerializer(clock),
         syncs: new SyncRequests(cluster, clock, log),
       };
       const parts = await Promise.all(modules.map((module) => module.setUp(context, informersOf(module, informers))));

@@ -1,7 +1,9 @@
+import type { DesiredObject } from '../../clusters/baselines.ts';
 import type { InventoryEntry, Release } from '../../core/api/index.ts';
 import { refOf } from '../../core/object/fields.ts';
 import type { KubernetesObject } from '../../core/object/kubernetes-object.ts';
-import { compareObject, type DriftFinding } from '../../core/release/drift/index.ts';
+import { dropsReplicas, REPLICAS, replicasDiffer } from '../../core/release/attempt/live-values.ts';
+import { compareObject, type DriftFinding, type DriftReader } from '../../core/release/drift/index.ts';
 import { ignoredPaths } from '../../core/release/ignored-paths.ts';
 import { entryKey } from '../../core/release/inventory/index.ts';
 import { mayHaveExpired } from '../../core/release/jobs.ts';
@@ -21,6 +23,8 @@ export interface CompareInput {
   /** If undefined, ownership labels and annotations are not compared. */
   readonly owner: Owner | undefined;
   readonly signal: AbortSignal;
+  /** Called for each object that matches the render, unless it does so only because it is autoscaled. */
+  readonly onMatch?: (key: string, desired: DesiredObject, live: KubernetesObject) => void;
 }
 
 /** An entry and the result of its comparison. */
@@ -38,10 +42,9 @@ const MAX_CONCURRENCY = 8;
  * @throws TransportError if the cluster is unreachable
  */
 export async function compareRelease(input: CompareInput): Promise<readonly ComparedEntry[]> {
-  const { cluster, release, entries, rendered, owner, signal } = input;
+  const { cluster, entries, rendered, signal } = input;
   const byKey = new Map(rendered.map((object) => [entryKey(refOf(object)), object]));
   const readers = new ClusterDriftReaders(cluster, signal);
-  const drift = release.spec.syncPolicy.drift;
   const work = entries.flatMap((entry) => {
     const object = byKey.get(entryKey(entry));
     return object === undefined ? [] : [{ entry, object }];
@@ -52,15 +55,29 @@ export async function compareRelease(input: CompareInput): Promise<readonly Comp
     for (let index = next++; index < work.length; index = next++) {
       const one = work[index];
       if (one === undefined) return;
-      const { entry, object } = one;
-      const options = { owner, ignored: ignoredPaths(drift, entry) };
-      const finding = await findingOf(compareObject(readers.of(entry), object, options));
-      const expired = finding.kind === 'missing' && mayHaveExpired(entry, object);
-      results[index] = { entry, finding: expired ? { kind: 'same' } : finding };
+      results[index] = { entry: one.entry, finding: await compareEntry(input, readers.of(one.entry), one) };
     }
   };
   await Promise.all(Array.from({ length: Math.min(MAX_CONCURRENCY, work.length) }, worker));
   return results;
+}
+
+async function compareEntry(
+  { release, owner, onMatch }: CompareInput,
+  reader: DriftReader,
+  { entry, object }: { readonly entry: InventoryEntry; readonly object: KubernetesObject },
+): Promise<DriftFinding> {
+  const ignored = ignoredPaths(release.spec.syncPolicy.drift, entry);
+  const read = reader.read();
+  const finding = await findingOf(compareObject({ ...reader, read: () => read }, object, { owner, ignored }));
+  const live = finding.kind === 'same' ? await read : undefined;
+  if (
+    live !== undefined &&
+    (ignored.includes(REPLICAS) || !(replicasDiffer(object, live) || dropsReplicas(object, live)))
+  ) {
+    onMatch?.(entryKey(entry), { renderRef: entry.renderRef ?? '', object, ignored }, live);
+  }
+  return finding.kind === 'missing' && mayHaveExpired(entry, object) ? { kind: 'same' } : finding;
 }
 
 async function findingOf(comparison: Promise<DriftFinding>): Promise<DriftFinding> {

@@ -1,6 +1,6 @@
 import type { RuleSetCache } from '../../assessment/rule-set-cache.ts';
 import type { ClusterAccess } from '../../clusters/cluster-access.ts';
-import type { ObjectCache, ObjectSubscriber } from '../../clusters/object-cache.ts';
+import type { ObjectCache, ObjectSubscriber, WatchTarget } from '../../clusters/object-cache.ts';
 import type { WatchedKind } from '../../clusters/watched-kind.ts';
 import type { InventoryEntry } from '../../core/api/index.ts';
 import { entryKey } from '../../core/release/inventory/index.ts';
@@ -16,6 +16,8 @@ export interface ContentDigests {
     entries: readonly InventoryEntry[],
     signal: AbortSignal,
   ): Promise<ReadonlyMap<string, string>>;
+  /** Returns the digest that an entry of the subscriber has now, or '' if its watch isn't working. */
+  current(name: string, key: string): string;
   /** Removes a subscriber whose Release is no longer compared. */
   unsubscribe(name: string): void;
 }
@@ -30,6 +32,8 @@ export class CachedContentDigests implements ContentDigests {
   readonly #clock: Clock;
   readonly #objects: ObjectCache;
   readonly #rules: Pick<RuleSetCache, 'projectionOf'>;
+  /** The watched entries of each subscriber, by entry key. */
+  readonly #watched = new Map<string, ReadonlyMap<string, WatchTarget & { readonly name: string }>>();
 
   constructor(clock: Clock, objects: ObjectCache, rules: Pick<RuleSetCache, 'projectionOf'>) {
     this.#clock = clock;
@@ -49,6 +53,10 @@ export class CachedContentDigests implements ContentDigests {
       namespace: entry.namespace,
     }));
     this.#objects.subscribe(subscriber, targets);
+    this.#watched.set(
+      subscriber.name,
+      new Map(targets.map(({ entry, ...target }) => [entryKey(entry), { ...target, name: entry.name }])),
+    );
     // One wait for each kind and namespace.
     const scopes = new Map(
       targets.map((target) => [`${target.entry.group}/${target.entry.resource}/${target.namespace}`, target]),
@@ -62,12 +70,20 @@ export class CachedContentDigests implements ContentDigests {
     return new Map(targets.map(({ entry, kind }) => [entryKey(entry), contentOf(kind, entry)]));
   }
 
+  current(name: string, key: string): string {
+    const target = this.#watched.get(name)?.get(key);
+    return target === undefined || target.kind.problem(target.namespace) !== undefined
+      ? ''
+      : contentOf(target.kind, target);
+  }
+
   unsubscribe(name: string): void {
+    this.#watched.delete(name);
     this.#objects.unsubscribe(name);
   }
 }
 
-function contentOf(kind: WatchedKind, { namespace, name }: InventoryEntry): string {
+function contentOf(kind: WatchedKind, { namespace, name }: Pick<InventoryEntry, 'namespace' | 'name'>): string {
   const cached = kind.cached(namespace, name);
   if (cached === undefined) return '';
   return cached.object === undefined ? GONE : (kind.digestOf(cached.object) ?? '');

@@ -1,3 +1,4 @@
+import type { Baselines, OwnerBaselines } from '../../clusters/baselines.ts';
 import { kubeConfigProblem } from '../../clusters/cluster-access.ts';
 import type { ClusterCache, ConnectedCluster } from '../../clusters/cluster-cache.ts';
 import type { ClusterSubscriber } from '../../clusters/cluster-limiter.ts';
@@ -37,7 +38,8 @@ import { isConflict, isNotFound, TransportError } from '../../ports/errors.ts';
 import type { EventRecorder } from '../../ports/events.ts';
 import { DONE, type Reconciler, type Result } from '../../runtime/controller.ts';
 import type { ObjectReader } from '../../runtime/indexer.ts';
-import { splitKey } from '../../runtime/object-key.ts';
+import { objectKey, splitKey } from '../../runtime/object-key.ts';
+import type { WriteSerializer } from '../../runtime/write-serializer.ts';
 import { type ComparedEntry, compareRelease } from './compare-release.ts';
 import type { ContentDigests } from './content-digests.ts';
 import { readStoredRender } from './read-stored-render.ts';
@@ -56,6 +58,9 @@ export interface DriftReconcilerOptions {
   /** Enqueues a Release when the content of one of its objects or the reachability of its cluster changes. */
   readonly wake: (key: string) => void;
   readonly events: EventRecorder;
+  /** Shared by the release, health and drift controllers of the process. */
+  readonly baselines: Baselines;
+  readonly statusWrites: WriteSerializer;
   /** Requests that the release controller compare a Release (`namespace/name`) and apply the differences. */
   readonly requestSync: (key: string, reason: 'Drift') => void;
   readonly sha256: Sha256;
@@ -158,6 +163,8 @@ export class DriftReconciler implements Reconciler<string> {
       content: digests.get(entryKey(entry)) ?? '',
     });
     state.seen = new Map(entries.map((entry) => [entryKey(entry), observed(entry)]));
+    const baselines = this.#baselinesOf(release, state);
+    adoptBaselines(state, baselines);
     const now = clock.now();
     const due = entries.filter((entry) => comparisonDueAt(state.records.get(entryKey(entry)), observed(entry)) <= now);
     if (due.length === 0) return undefined;
@@ -166,6 +173,7 @@ export class DriftReconciler implements Reconciler<string> {
     if ('problem' in stored) {
       return { condition: notCompared('RenderMissing', stored.problem), ms: RECHECK_INTERVAL };
     }
+    for (const entry of due) baselines.forget(entryKey(entry));
     try {
       const compared = await compareRelease({
         cluster: access.cluster,
@@ -174,6 +182,7 @@ export class DriftReconciler implements Reconciler<string> {
         rendered: stored.objects,
         owner,
         signal,
+        onMatch: (key, desired, live) => baselines.record(key, desired, live, now),
       });
       for (const { entry, finding } of compared) {
         const redacted = stored.secretValues ? redactFinding(finding) : finding;
@@ -187,6 +196,14 @@ export class DriftReconciler implements Reconciler<string> {
     }
     state.failures = 0;
     return undefined;
+  }
+
+  /** Returns the baselines of the observed objects, and connects them to the watches for the release controller. */
+  #baselinesOf({ metadata }: Release, { subscriber, seen }: ReleaseState): OwnerBaselines {
+    const baselines = this.#options.baselines.of(objectKey(metadata.namespace, metadata.name), metadata.uid);
+    baselines.retain(new Set(seen.keys()));
+    baselines.watchedContent = (key) => this.#options.contents.current(subscriber.name, key);
+    return baselines;
   }
 
   #subscriberOf(key: string, { label }: Owner): ClusterSubscriber & ObjectSubscriber {
@@ -266,12 +283,15 @@ export class DriftReconciler implements Reconciler<string> {
   }
 
   async #write(release: Release, condition: DriftedCondition | undefined, signal: AbortSignal): Promise<void> {
-    const status = driftedStatus(release, condition, this.#options.clock.now());
+    const { clock, home, statusWrites } = this.#options;
+    const status = driftedStatus(release, condition, clock.now());
     if (status === undefined) return;
     const { namespace, name } = release.metadata;
     const options = { fieldManager: DRIFT_MANAGER, force: true, subresource: 'status', signal };
     try {
-      await this.#options.home.apply({ type: RELEASES, namespace, name }, status, options);
+      await statusWrites.run(objectKey(namespace, name), () =>
+        home.apply({ type: RELEASES, namespace, name }, status, options),
+      );
     } catch (error) {
       // The Release was deleted or recreated, which triggers another reconcile.
       if (!(isNotFound(error) || isConflict(error))) throw error;
@@ -313,6 +333,7 @@ export class DriftReconciler implements Reconciler<string> {
   /** Drops the state of a Release that was deleted or moved to another replica. */
   drop(key: string): void {
     this.#states.delete(key);
+    this.#options.baselines.forget(key);
     this.#options.contents.unsubscribe(subscriberName(key));
     this.#options.clusters.disconnect(subscriberName(key));
   }
@@ -351,4 +372,14 @@ function mayForce({ spec }: Release): boolean {
 function forgetOthers({ records }: ReleaseState, entries: readonly InventoryEntry[]): void {
   const kept = new Set(entries.map(entryKey));
   for (const key of records.keys()) if (!kept.has(key)) records.delete(key);
+}
+
+/** Counts a newly applied object as compared if it is at its baseline. The hourly comparison stays due as before. */
+function adoptBaselines({ records, seen }: ReleaseState, baselines: OwnerBaselines): void {
+  for (const [key, observed] of seen) {
+    if (records.get(key)?.renderRef === observed.renderRef) continue;
+    const confirmedAt = baselines.confirmedAt(key, observed.renderRef, observed.content);
+    if (confirmedAt !== undefined)
+      records.set(key, afterComparison(undefined, observed, { kind: 'same' }, confirmedAt));
+  }
 }

@@ -15,7 +15,10 @@ import { DriftReconciler, type DriftReconcilerOptions } from './drift-reconciler
 export { type DiffInput, diffRelease } from './diff-release.ts';
 
 export interface DriftControllerOptions
-  extends Pick<DriftReconcilerOptions, 'home' | 'operatorNamespace' | 'events' | 'installation' | 'requestSync'> {
+  extends Pick<
+    DriftReconcilerOptions,
+    'home' | 'operatorNamespace' | 'events' | 'baselines' | 'statusWrites' | 'installation' | 'requestSync'
+  > {
   /** The caller runs them. The ReleaseInventory informer needs INVENTORY_INDEXES. */
   readonly informers: { readonly releases: Informer; readonly inventories: Informer };
   readonly rules: Pick<RuleSetCache, 'projectionOf'>;

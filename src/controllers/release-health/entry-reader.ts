@@ -1,4 +1,5 @@
 import type { RuleSetCache } from '../../assessment/rule-set-cache.ts';
+import type { OwnerBaselines } from '../../clusters/baselines.ts';
 import type { ConnectedCluster } from '../../clusters/cluster-cache.ts';
 import type { ObjectCache, ObjectSubscriber } from '../../clusters/object-cache.ts';
 import { isServed, notServed, type ObjectRead, READ_TIMEOUT, readObject } from '../../clusters/read-object.ts';
@@ -33,6 +34,7 @@ export interface EntryReaderOptions {
   /** Value of the label that marks the objects of the Release. */
   readonly label: string;
   readonly unconfirmed: UnconfirmedReads;
+  readonly baselines: Pick<OwnerBaselines, 'confirmedAt'>;
 }
 
 /**
@@ -114,7 +116,7 @@ export class EntryReader {
       await withTimeout(clock, READ_TIMEOUT, signal, wait).catch(() => false);
     }
     const cached = this.#cached(entry, kind);
-    if (cached !== undefined && this.#isNewEnough(cached, entry)) return { result: { object: cached } };
+    if (cached !== undefined && this.#isNewEnough(cached, entry, kind)) return { result: { object: cached } };
     const { limiter } = cluster.shared;
     const read = await readObject(
       { clock, cluster: cluster.access.cluster, limiter, kind: entry, namespace, name },
@@ -147,10 +149,11 @@ export class EntryReader {
 
   /**
    * Reports whether a cached object is at least as new as the entry's last apply. Compares generations if the kind has
-   * them. Otherwise the first read after an apply is a GET, and the cache is trusted once it has that version.
+   * them, and otherwise the content with the baseline. Without one, the first read after an apply is a GET, and the
+   * cache is trusted once it has that version.
    */
-  #isNewEnough(cached: KubernetesObject, entry: InventoryEntry): boolean {
-    const { unconfirmed } = this.#options;
+  #isNewEnough(cached: KubernetesObject, entry: InventoryEntry, kind: WatchedKind): boolean {
+    const { unconfirmed, baselines } = this.#options;
     const key = entryKey(entry);
     const { uid, generation, resourceVersion } = metadataOf(cached);
     const applied = entry.generation ?? 0;
@@ -158,7 +161,8 @@ export class EntryReader {
       unconfirmed.delete(key);
       return true;
     }
-    if (entry.assessedRenderRef !== entry.renderRef) return false;
+    const isAtBaseline = baselines.confirmedAt(key, entry.renderRef, kind.digestOf(cached)) !== undefined;
+    if (entry.assessedRenderRef !== entry.renderRef && !(applied === 0 && isAtBaseline)) return false;
     // Another object with the same name doesn't show this hook's result.
     if (entry.hook !== undefined && uid !== entry.uid) return false;
     const expected = unconfirmed.get(key);

@@ -1,5 +1,6 @@
 import type { Assessors } from '../../assessment/assessors.ts';
 import type { RuleSetCache } from '../../assessment/rule-set-cache.ts';
+import type { Baselines } from '../../clusters/baselines.ts';
 import type { ClusterCache } from '../../clusters/cluster-cache.ts';
 import type { ObjectCache } from '../../clusters/object-cache.ts';
 import { asMap } from '../../core/object/fields.ts';
@@ -13,6 +14,7 @@ import type { Runnable } from '../../runtime/manager.ts';
 import { keyOf } from '../../runtime/object-key.ts';
 import { OwnWrites } from '../../runtime/own-writes.ts';
 import { sha256 } from '../../runtime/sha256.ts';
+import type { WriteSerializer } from '../../runtime/write-serializer.ts';
 import { EventThrottle } from './event-throttle.ts';
 import { pageWrite, releaseWrite } from './observed-release.ts';
 import { ReleaseHealthReconciler } from './release-health-reconciler.ts';
@@ -28,6 +30,9 @@ export interface ReleaseHealthOptions {
   readonly objects: ObjectCache;
   readonly assessors: Assessors;
   readonly events: EventRecorder;
+  /** Shared by the release, health and drift controllers of the process. */
+  readonly baselines: Baselines;
+  readonly statusWrites: WriteSerializer;
   /** Distinguishes the objects of two home clusters that share a target cluster. */
   readonly installation: string;
   /** Called when a wave becomes healthy, a render is first assessed, or a hook finishes. */
@@ -49,7 +54,7 @@ export function releaseHealthController(context: ControllerContext, options: Rel
     stores: { releases: informers.releases.store, inventories: informers.inventories.store },
     own,
     throttle,
-    writer: new ResultWriter(home, own, (release) => throttle.notify(release)),
+    writer: new ResultWriter(home, own, options.statusWrites, (release) => throttle.notify(release)),
     sha256,
     owns: (uid) => ownership.owns(uid),
   });

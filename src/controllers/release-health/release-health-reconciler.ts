@@ -1,5 +1,6 @@
 import type { Assessors } from '../../assessment/assessors.ts';
 import type { RuleSetCache } from '../../assessment/rule-set-cache.ts';
+import type { Baselines } from '../../clusters/baselines.ts';
 import { kubeConfigProblem } from '../../clusters/cluster-access.ts';
 import type { ClusterCache, ConnectedCluster } from '../../clusters/cluster-cache.ts';
 import type { ClusterSubscriber } from '../../clusters/cluster-limiter.ts';
@@ -11,6 +12,7 @@ import {
   type AssessmentProblem,
   deadlineOf,
   decideHealth,
+  deferralOf,
   entryDeadline,
   type HealthDecision,
   type HealthInput,
@@ -42,6 +44,7 @@ export interface ReleaseHealthReconcilerOptions {
   readonly clusters: ClusterCache;
   readonly objects: ObjectCache;
   readonly assessors: Assessors;
+  readonly baselines: Baselines;
   readonly own: OwnWrites;
   readonly writer: ResultWriter;
   readonly throttle: EventThrottle;
@@ -95,8 +98,9 @@ export class ReleaseHealthReconciler implements Reconciler<string> {
 
   /** Drops the state of a Release that was deleted or moved to another replica. */
   drop(key: string): void {
-    const { own, throttle, objects, clusters } = this.#options;
+    const { own, throttle, objects, clusters, baselines } = this.#options;
     throttle.forget(key);
+    baselines.forget(key);
     this.#states.delete(key);
     own.forget(releaseWrite(key));
     own.forget(pageWrite(key));
@@ -224,7 +228,8 @@ export class ReleaseHealthReconciler implements Reconciler<string> {
     if (!limiter.tryAcquire(subscriber)) return { later: true };
     try {
       if (reachability.problem !== undefined) return unreachable(reachability.problem);
-      const reader = new EntryReader({ clock, cluster, objects, ruleSets, subscriber, label, unconfirmed });
+      const baselines = this.#options.baselines.of(observed.key, state.uid);
+      const reader = new EntryReader({ clock, cluster, objects, ruleSets, subscriber, label, unconfirmed, baselines });
       const reads = await reader.read(entries, policy.rules, signal);
       const errors = [...reads.values()].flatMap((read) => read.transportError ?? []);
       const [error] = errors;
@@ -245,10 +250,16 @@ export class ReleaseHealthReconciler implements Reconciler<string> {
 
   async #write({ observed, state, since, signal }: ReconcileContext, decision: HealthDecision): Promise<Result> {
     const { clock, writer, telemetry, requestSync } = this.#options;
-    if ((await writer.writeEntries(observed, decision.changes, signal)) === 'stale') return { kind: 'again' };
+    const deferral = deferralOf(observed, decision, clock.now());
+    if ((await writer.writeEntries(observed, deferral.entries ? [] : decision.changes, signal)) === 'stale')
+      return { kind: 'again' };
     this.#countErrors(decision);
     // Request the sync now: the entries are written, so a retry after a failed condition write finds no triggers.
     if (decision.triggers.length > 0) requestSync(observed.key, 'Observed');
+    if (deferral.ms > 0) {
+      state.requeue = decision.requeueState;
+      return { kind: 'after', ms: Math.min(deferral.ms, decision.next ?? deferral.ms) };
+    }
     const deleting = observed.release.metadata.deletionTimestamp !== '';
     const written = deleting ? 'unchanged' : await writer.writeCondition(observed, decision, clock.now(), signal);
     if (written === 'stale') return { kind: 'again' };

@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import { releaseObserver } from '../../apps/operator/release-observer.ts';
+import { Baselines } from '../../clusters/baselines.ts';
 import type { ClusterClients } from '../../clusters/cluster-access.ts';
 import {
   API_VERSION,
@@ -14,6 +15,7 @@ import {
 import { lintStatus, lintStatusChange } from '../../core/conditions/status-lint.ts';
 import { asMap, asString, field } from '../../core/object/fields.ts';
 import type { KubernetesObject } from '../../core/object/kubernetes-object.ts';
+import { BRIEF_PHASE } from '../../core/release/health/deferral.ts';
 import { INVENTORY_INDEXES } from '../../core/release/inventory/inventory-index.ts';
 import { ownerOf } from '../../core/release/ownership.ts';
 import type { KubernetesEvent } from '../../ports/events.ts';
@@ -21,6 +23,7 @@ import { NO_LOG } from '../../ports/logger.ts';
 import type { ControllerContext } from '../../runtime/controller-builder.ts';
 import { Informer } from '../../runtime/informer.ts';
 import type { GainListener } from '../../runtime/ownership.ts';
+import { WriteSerializer } from '../../runtime/write-serializer.ts';
 import { emptyApi } from '../../sandbox/api/object-api.fixture.ts';
 import { serveCrds } from '../../sandbox/crd/serve-crds.ts';
 import { DirectCluster } from '../../sandbox/direct-cluster.fixture.ts';
@@ -133,6 +136,8 @@ export class HealthHarness {
       localRuleSets: informer(HEALTH_RULE_SETS),
     };
     const running = releaseObserver(this.#context(), {
+      baselines: new Baselines(),
+      statusWrites: new WriteSerializer(this.clock),
       operatorNamespace: 'default',
       home: this.home,
       ruleRunner: directRuleRunner(),
@@ -244,7 +249,8 @@ export class HealthHarness {
 
   /** Writes status.lastAttempted as the controller does. */
   attempt(attempted: Json, name = 'shop', status: Json = {}): void {
-    const time = new Date(this.clock.now()).toISOString();
+    // The progress of a younger attempt would be deferred.
+    const time = new Date(this.clock.now() - BRIEF_PHASE).toISOString();
     this.#resourceCall(RELEASES, (resource) =>
       this.homeApi.apply(
         resource,

@@ -231,10 +231,7 @@ describe('the deadline', () => {
     expect(harness.condition()?.reason).toBe('Progressing');
     await harness.advance(1);
     expect(harness.healthy()).toBe('False Degraded: 1 of 1 resources Degraded: Widget default/a: is Busy');
-    expect(harness.events.map(({ type, reason }) => `${type} ${reason}`)).toEqual([
-      'Normal Progressing',
-      'Warning Degraded',
-    ]);
+    expect(harness.events.map(({ type, reason }) => `${type} ${reason}`)).toEqual(['Warning Degraded']);
   });
 
   it('survives a controller restart', async () => {

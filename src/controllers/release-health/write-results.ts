@@ -7,6 +7,7 @@ import type { Cluster } from '../../ports/cluster.ts';
 import { ApiError } from '../../ports/errors.ts';
 import { keyOf } from '../../runtime/object-key.ts';
 import type { OwnWrites } from '../../runtime/own-writes.ts';
+import type { WriteSerializer } from '../../runtime/write-serializer.ts';
 import { type ObservedPage, type ObservedRelease, pageWrite, releaseWrite } from './observed-release.ts';
 
 /**
@@ -23,12 +24,19 @@ const CONFLICTS: readonly number[] = [404, 409, 422];
 export class ResultWriter {
   readonly #home: Pick<Cluster, 'patch' | 'apply'>;
   readonly #own: OwnWrites;
+  readonly #statusWrites: WriteSerializer;
   readonly #onOther: (release: string) => void;
 
   /** @param onOther called if another client updated the object during a write */
-  constructor(home: Pick<Cluster, 'patch' | 'apply'>, own: OwnWrites, onOther: (release: string) => void) {
+  constructor(
+    home: Pick<Cluster, 'patch' | 'apply'>,
+    own: OwnWrites,
+    statusWrites: WriteSerializer,
+    onOther: (release: string) => void,
+  ) {
     this.#home = home;
     this.#own = own;
+    this.#statusWrites = statusWrites;
     this.#onOther = onOther;
   }
 
@@ -90,7 +98,8 @@ export class ResultWriter {
     const { namespace, name } = release.metadata;
     const path = { type: RELEASES, namespace, name };
     const options = { fieldManager: OBSERVER_MANAGER, force: true, subresource: 'status', signal };
-    const write = (): Promise<KubernetesObject> => this.#home.apply(path, status, options);
+    const write = (): Promise<KubernetesObject> =>
+      this.#statusWrites.run(key, () => this.#home.apply(path, status, options));
     await this.#own.write(releaseWrite(key), cached, write, () => this.#onOther(key));
   }
 }

@@ -143,6 +143,9 @@ describe('a wave', () => {
     await harness.run();
     expect(harness.transcript).toEqual(['apply configmaps a']);
     expect(harness.conditions).toEqual(['Ready=Unknown Progressing', 'Reconciling=True Progressing']);
+    expect(harness.readyMessage).toBe('applying inline@1');
+    await harness.clock.advance(2_000);
+    await harness.run();
     expect(harness.readyMessage).toBe('waiting for wave 0 to become healthy');
     harness.observe('Progressing');
     await harness.run();
@@ -225,10 +228,11 @@ describe('a wave', () => {
     harness.release(waves, { healthAssessment: { deadline: '1m' } });
     await harness.run();
     harness.observe('Degraded', { a: { state: 'Degraded', reason: 'DeadlineExceeded' } });
+    await harness.clock.advance(10_000);
     const result = await harness.run();
     expect(harness.conditions[0]).toBe('Ready=Unknown Progressing');
-    expect(result).toMatchObject({ kind: 'after', ms: 60_000 });
-    await harness.clock.advance(60_000);
+    expect(result).toMatchObject({ kind: 'after', ms: 50_000 });
+    await harness.clock.advance(50_000);
     await harness.run();
     expect(harness.conditions).toEqual(['Ready=False WaveDegraded']);
   });

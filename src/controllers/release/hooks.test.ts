@@ -221,6 +221,7 @@ describe('a postSync hook', () => {
     harness.observe();
     await harness.run();
     harness.observe('Progressing', { late: { state: 'Progressing' } });
+    await harness.clock.advance(2_000);
     await harness.run();
     expect(harness.states.at(-1)).toBe('Waiting');
     expect(harness.readyMessage).toMatch(/^waiting for .+ to become healthy$/);

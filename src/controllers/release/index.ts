@@ -3,6 +3,7 @@ import { gunzip, gzip } from 'node:zlib';
 import { asString, field } from '../../core/object/fields.ts';
 import { readMetadata } from '../../core/object/metadata.ts';
 import type { SyncReason } from '../../core/release/attempt/index.ts';
+import { AdaptiveLimiter } from '../../runtime/adaptive-limiter.ts';
 import type { Reconciler } from '../../runtime/controller.ts';
 import { type ControllerContext, newController } from '../../runtime/controller-builder.ts';
 import { sharedByNamespace } from '../../runtime/fair-queue.ts';
@@ -47,6 +48,7 @@ export interface ReleaseControllerOptions
     | 'poller'
     | 'fetches'
     | 'renders'
+    | 'attempts'
     | 'mayAct'
   > {
   /** Informers that the caller runs. The Release informer needs `RELEASE_INDEXES`. */
@@ -151,6 +153,7 @@ export function releaseController(context: ControllerContext, options: ReleaseCo
     poller,
     fetches,
     renders,
+    attempts: new AdaptiveLimiter(clock),
     mayAct: (uid) => ownership.mayWrite(uid),
   };
   const reconciler = new ReleaseReconciler({ services, caches });
@@ -191,7 +194,11 @@ export function releaseController(context: ControllerContext, options: ReleaseCo
   const controller = builder
     // Another replica may have reconciled the newly owned Releases, so their cached state is stale.
     .source(() => ownership.onGain((isGained) => caches.forgetAll(isGained)))
-    .withOptions({ workers, rateLimiter: releaseRateLimiter(clock) })
+    .withOptions({
+      workers,
+      rateLimiter: releaseRateLimiter(clock),
+      hasPriority: (key) => caches.peek(key)?.hasPriority === true,
+    })
     .complete(limited(reconciler, clock, acquireSlots, [fetches, renders, large, remote]));
   return {
     name: controller.name,
@@ -205,6 +212,8 @@ export function releaseController(context: ControllerContext, options: ReleaseCo
       if (!controller.enqueue(key)) return false;
       const cache = uid === undefined ? undefined : caches.of(key, uid);
       cache?.requests.add(reason);
+      // Again, because the request gives the key priority.
+      controller.enqueue(key);
       // A manual sync must use the latest source.
       if (reason === 'Manual') {
         poller.requestNewest(key);

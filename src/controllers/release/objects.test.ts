@@ -131,6 +131,9 @@ describe('an existing object', () => {
 
 describe('a stage', () => {
   it('is not applied if the server rejects one of its objects', async () => {
+    harness.release([configMap('a', { v: '0' })]);
+    await harness.run();
+    harness.transcript = [];
     const bad = { ...deployment('bad'), spec: { template: {} } };
     harness.release([configMap('a'), bad]);
     await harness.run();
@@ -140,6 +143,9 @@ describe('a stage', () => {
   });
 
   it('is applied without validation if a webhook does not support dry runs', async () => {
+    harness.release([configMap('a', { v: '0' })]);
+    await harness.run();
+    harness.transcript = [];
     const apply = harness.cluster.apply.bind(harness.cluster);
     harness.cluster.apply = (path, object, options) => {
       if (!options.dryRun) return apply(path, object, options);
@@ -454,20 +460,22 @@ describe('a Release with a ServiceAccount', () => {
     });
     harness.release([configMap('a'), configMap('b'), job('hook', { hook: 'postSync' })]);
     await harness.settle();
-    harness.release([configMap('a')]);
+    harness.release([configMap('a'), configMap('c')]);
     await harness.settle();
     harness.deleteRelease();
     await harness.run();
     expect(harness.stored).toBeUndefined();
     expect(done).toEqual([
-      'dry-run a',
-      'dry-run b',
       'apply a',
       'apply b',
       'create hook',
+      'dry-run a',
+      'dry-run c',
       'apply a',
+      'apply c',
       'delete hook',
       'delete b',
+      'delete c',
       'delete a',
     ]);
     expect(harness.transcript).toEqual([]);

@@ -1,3 +1,4 @@
+import type { OwnerBaselines } from '../../clusters/baselines.ts';
 import type { ClusterAccess } from '../../clusters/cluster-access.ts';
 import {
   API_VERSION,
@@ -6,7 +7,6 @@ import {
   type Release,
   type ReleaseInventory,
   readInventory,
-  readRelease,
 } from '../../core/api/index.ts';
 import { canonicalJson } from '../../core/object/canonical-json.ts';
 import type { KubernetesObject } from '../../core/object/kubernetes-object.ts';
@@ -18,6 +18,7 @@ import {
   hasApplied,
   type OwnStatus,
   otherClusterMessage,
+  ownConditions,
   ownStatus,
   type Report,
   type StatusChange,
@@ -26,12 +27,14 @@ import { CONTROLLER_MANAGER, type Owner, ownerOf } from '../../core/release/inde
 import { entriesOf, pagesOf } from '../../core/release/inventory/index.ts';
 import { hadSecretValues } from '../../core/release/secret-values.ts';
 import { desiredTarget, type Target, targetClusterOf } from '../../core/release/target-cluster.ts';
-import type { Cluster } from '../../ports/cluster.ts';
+import type { ApplyOptions, Cluster, ObjectPath } from '../../ports/cluster.ts';
 import { isForbidden, isUnavailable } from '../../ports/errors.ts';
+import type { Logger } from '../../ports/logger.ts';
+import type { AdaptiveSlot } from '../../runtime/adaptive-limiter.ts';
 import { clusterUid, readClusterUid } from './cluster-uid.ts';
 import { compareCluster } from './compare-cluster.ts';
 import { fenced } from './fenced-cluster.ts';
-import { readPages } from './read-inventory.ts';
+import { type LoadedRelease, releaseOf } from './loaded-release.ts';
 import type { ReleaseCache } from './release-cache.ts';
 import {
   NotOwnerError,
@@ -41,12 +44,7 @@ import {
   TargetUnreachableError,
 } from './services.ts';
 import type { SourceContent } from './source/source-content.ts';
-
-interface LoadedRelease {
-  readonly cache: ReleaseCache;
-  readonly release: Release;
-  readonly pages: readonly ReleaseInventory[];
-}
+import { statusPrecondition } from './status-precondition.ts';
 
 /**
  * State of one reconcile. Holds the Release and its inventory and updates them from write responses, so that steps
@@ -62,6 +60,11 @@ export class ReconcileContext {
   /** The home cluster. Writes throw once this process has lost ownership of the Release. */
   readonly home: Cluster;
   readonly owner: Owner;
+  readonly log: Logger;
+  /** Whether the API server has returned the Release in this reconcile, for a read or a write. */
+  isConfirmed: boolean;
+  /** Whether a step has thrown, which leaves the outcome of its write unknown. */
+  hadError = false;
   /** Autoscalers listed on the target cluster in this reconcile, by namespace. */
   readonly autoscalers = new Map<string, Promise<readonly KubernetesObject[]>>();
   /** Whether this reconcile has already checked the entries marked for pruning. */
@@ -79,16 +82,24 @@ export class ReconcileContext {
   /** Set once the current read of the source has subscribed to a poll: the revision that it found, or ''. */
   polledRevision: string | undefined;
   #content: SourceContent | undefined;
+  #slot: AdaptiveSlot | undefined;
   #release: Release;
   #pages: readonly ReleaseInventory[];
   #target: Promise<ClusterAccess> | undefined;
 
-  private constructor(services: Services, { cache, release, pages }: LoadedRelease, signal: AbortSignal) {
+  constructor(
+    services: Services,
+    { cache, release, pages, fromInformers }: LoadedRelease,
+    signal: AbortSignal,
+    log: Logger,
+  ) {
     const { namespace, name } = release.metadata;
     this.key = `${namespace}/${name}`;
     this.services = services;
     this.cache = cache;
     this.signal = signal;
+    this.log = log;
+    this.isConfirmed = !fromInformers;
     const superseded = new AbortController();
     cache.onGeneration = (generation) => {
       // A deletion also increments the generation.
@@ -105,27 +116,12 @@ export class ReconcileContext {
     this.acceptedTarget = release.status.target;
   }
 
-  /**
-   * Parses the Release and reads its inventory.
-   *
-   * @throws Error if the Release doesn't match its schema.
-   */
-  static async begin(
-    services: Services,
-    cache: ReleaseCache,
-    object: KubernetesObject,
-    signal: AbortSignal,
-  ): Promise<ReconcileContext> {
-    const release = releaseOf(object);
-    return new ReconcileContext(
-      services,
-      { cache, release, pages: await readPages(services, cache, release, signal) },
-      signal,
-    );
-  }
-
   get release(): Release {
     return this.#release;
+  }
+
+  get baselines(): OwnerBaselines {
+    return this.services.baselines.of(this.key, this.#release.metadata.uid);
   }
 
   get isDeletion(): boolean {
@@ -191,6 +187,24 @@ export class ReconcileContext {
     }
   }
 
+  /** Waits until the target cluster can take another attempt of this namespace. The slot lasts for the reconcile. */
+  async acquireSlot(): Promise<void> {
+    const secret = this.acceptedTarget?.secretRef?.name ?? '';
+    this.#slot ??= await this.services.attempts.acquire(`${this.#release.metadata.namespace}/${secret}`);
+  }
+
+  /** Applies an object on the target cluster, and reports the latency to the limiter of attempts. */
+  async apply(
+    path: ObjectPath,
+    object: KubernetesObject,
+    options: Pick<ApplyOptions, 'force' | 'dryRun'> = {},
+  ): Promise<KubernetesObject> {
+    const { cluster } = await this.target();
+    const send = (): Promise<KubernetesObject> =>
+      cluster.apply(path, object, { fieldManager: CONTROLLER_MANAGER, ...options });
+    return this.#slot === undefined || options.dryRun ? send() : this.#slot.measure(path.type.resource, send);
+  }
+
   get hasUnwrittenTarget(): boolean {
     return canonicalJson(this.acceptedTarget ?? {}) !== canonicalJson(this.#release.status.target ?? {});
   }
@@ -218,6 +232,13 @@ export class ReconcileContext {
 
   /** Frees the resources of this reconcile, including fetched files. */
   end(): void {
+    const versions = [this.#release, ...this.#pages].map(
+      ({ metadata }) => [metadata.uid, metadata.resourceVersion] as const,
+    );
+    this.cache.versions = this.hadError ? undefined : new Map(versions);
+    const { lastAttempted } = this.#release.status;
+    this.cache.isAttemptRunning = lastAttempted !== undefined && lastAttempted.outcome === undefined;
+    this.#slot?.free();
     this.cache.endReconcile();
     this.#freeContent();
   }
@@ -231,6 +252,7 @@ export class ReconcileContext {
   /** Updates the Release from a write response. */
   setRelease(object: KubernetesObject): void {
     this.#release = releaseOf(object);
+    this.isConfirmed = true;
   }
 
   /** Updates a page from a write response. */
@@ -251,19 +273,23 @@ export class ReconcileContext {
   async writeStatus({ status, report }: StatusChange): Promise<void> {
     const { metadata, status: before } = this.#release;
     const conditions = conditionsOf(report, before.conditions ?? [], metadata.generation, this.now);
-    const mine = (before.conditions ?? []).filter(({ type }) => OWN_CONDITIONS.includes(type));
     const target = this.acceptedTarget;
     const wanted = { ...status, ...(target === undefined ? {} : { target }), conditions };
-    if (canonicalJson(wanted) === canonicalJson({ ...ownStatus(before), conditions: mine })) return;
-    const { namespace, name, resourceVersion } = metadata;
-    const object = {
-      apiVersion: API_VERSION,
-      kind: 'Release',
-      metadata: { name, namespace, resourceVersion },
-      status: wanted,
-    };
+    if (canonicalJson(wanted) === canonicalJson({ ...ownStatus(before), conditions: ownConditions(before) })) return;
+    const { namespace, name } = metadata;
+    const { releases, statusWrites } = this.services;
     const options = { fieldManager: CONTROLLER_MANAGER, force: true, subresource: 'status', signal: this.signal };
-    this.setRelease(await this.home.apply({ type: RELEASES, namespace, name }, object, options));
+    const written = await statusWrites.run(this.key, (last) => {
+      const resourceVersion = statusPrecondition(this.#release, [last, releases.get(namespace, name)]);
+      const object = {
+        apiVersion: API_VERSION,
+        kind: 'Release',
+        metadata: { name, namespace, resourceVersion },
+        status: wanted,
+      };
+      return this.home.apply({ type: RELEASES, namespace, name }, object, options);
+    });
+    this.setRelease(written);
   }
 
   /** Writes the conditions, along with the status fields in `changed`. */
@@ -293,13 +319,6 @@ export class ReconcileContext {
   }
 }
 
-const OWN_CONDITIONS = ['Ready', 'Reconciling', 'Stalled'];
 const RELEASE_KIND = { group: RELEASES.group, version: RELEASES.version, kind: 'Release' };
 /** The API server limits an Event's note to 1 KiB. */
 const MAX_NOTE_LENGTH = 1000;
-
-function releaseOf(object: KubernetesObject): Release {
-  const read = readRelease(object);
-  if ('problem' in read) throw new Error(`Release ${read.problem}`);
-  return read.value;
-}

@@ -33,6 +33,9 @@ export class LargeRenderError extends Error {
 
 /** State of a Release cached between reconciles. Losing it only costs reading the source and the Secrets again. */
 export class ReleaseCache {
+  readonly uid: string;
+  /** resourceVersions of the Release and its pages by uid, as the last reconcile left them; undefined after an error. */
+  versions: ReadonlyMap<string, string> | undefined;
   source: CachedSource | undefined;
   /** Number of calls to `invalidateSource`, by which a read detects that its result is already stale. */
   invalidations = 0;
@@ -50,11 +53,22 @@ export class ReleaseCache {
   kubeConfigChanged = false;
   /** The last client that was found to lead to the recorded cluster. */
   verifiedClient: Cluster | undefined;
+  /** Whether the last reconcile left an attempt running. */
+  isAttemptRunning = false;
   readonly requests = new Set<SyncReason>();
   /** Whether reconciles go through the limiter for large Releases. */
   isLarge = false;
   /** Notifies the running reconcile of the Release's generation on each update. */
   onGeneration: ((generation: number) => void) | undefined;
+
+  constructor(uid: string) {
+    this.uid = uid;
+  }
+
+  /** Whether an attempt is running or a sync was requested. Such work goes before the start of other attempts. */
+  get hasPriority(): boolean {
+    return this.isAttemptRunning || this.requests.size > 0;
+  }
 
   get render(): Render | undefined {
     return this.#render;
@@ -92,20 +106,20 @@ export class ReleaseCache {
 
 /** The caches of all Releases that this process reconciles. */
 export class ReleaseCaches {
-  readonly #all = new Map<string, { readonly uid: string; readonly cache: ReleaseCache }>();
+  readonly #all = new Map<string, ReleaseCache>();
 
   /** Returns the cache of the Release with this uid. A recreated Release gets a new one. */
   of(key: string, uid: string): ReleaseCache {
     const known = this.#all.get(key);
-    if (known?.uid === uid) return known.cache;
-    const cache = new ReleaseCache();
-    this.#all.set(key, { uid, cache });
+    if (known?.uid === uid) return known;
+    const cache = new ReleaseCache(uid);
+    this.#all.set(key, cache);
     return cache;
   }
 
   /** Returns the cache of a Release without creating it. */
   peek(key: string): ReleaseCache | undefined {
-    return this.#all.get(key)?.cache;
+    return this.#all.get(key);
   }
 
   forget(key: string): void {

@@ -1,3 +1,4 @@
+import { Baselines } from '../../clusters/baselines.ts';
 import type { ClusterAccess, ClusterRef } from '../../clusters/cluster-access.ts';
 import {
   crdOf,
@@ -14,7 +15,9 @@ import type { SyncReason } from '../../core/release/attempt/index.ts';
 import { releaseOfPage } from '../../core/release/inventory/inventory-index.ts';
 import type { KubernetesEvent } from '../../ports/events.ts';
 import { type Logger, NO_LOG } from '../../ports/logger.ts';
+import { AdaptiveLimiter } from '../../runtime/adaptive-limiter.ts';
 import type { Result } from '../../runtime/controller.ts';
+import { WriteSerializer } from '../../runtime/write-serializer.ts';
 import { emptyApi } from '../../sandbox/api/object-api.fixture.ts';
 import { serveCrds } from '../../sandbox/crd/serve-crds.ts';
 import { type Effect, ObjectApiCluster } from '../../sandbox/object-api-cluster.fixture.ts';
@@ -49,6 +52,8 @@ export class ReleaseHarness {
   readonly violations: string[] = [];
   /** The state of each reconcile step. */
   states: unknown[] = [];
+  /** The fields and `message` of each info line. */
+  readonly logged: object[] = [];
   readonly api = emptyApi(undefined, () => this.clock.now()).api;
   /** Default overrides of `observe`, by name. */
   verdicts: Readonly<Record<string, Partial<InventoryEntry>>> = {};
@@ -119,6 +124,8 @@ export class ReleaseHarness {
       fetcher: this.fetcher,
       renderer: this.renderer,
       readValues: async (text) => asMap(JSON.parse(text)),
+      baselines: new Baselines(),
+      statusWrites: new WriteSerializer(this.clock),
       events: { record: (event) => this.#recordEvent(event), flush: async () => {} },
       installation: 'home-1',
       releases: {
@@ -132,6 +139,7 @@ export class ReleaseHarness {
       fetches: { acquire: async () => (this.fetchesAreFull ? undefined : () => {}) },
       renders: { tryAcquire: () => (this.rendersAreFull ? undefined : () => {}) },
       crossNamespace: this.crossNamespace,
+      attempts: new AdaptiveLimiter(this.clock),
       mayAct: (uid) => this.mayAct && uid !== this.foreign,
     };
   }
@@ -168,7 +176,11 @@ export class ReleaseHarness {
   }
 
   reconcile(key = KEY): Promise<Result> {
-    const log: Logger = { ...NO_LOG, debug: ({ state }) => void this.states.push(state) };
+    const log: Logger = {
+      ...NO_LOG,
+      info: (fields, message) => void this.logged.push({ ...fields, message }),
+      debug: ({ state }) => void this.states.push(state),
+    };
     return this.#reconciler.reconcile(key, new AbortController().signal, log);
   }
 

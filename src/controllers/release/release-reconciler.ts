@@ -1,35 +1,31 @@
 import { KubeConfigError } from '../../clusters/cluster-access.ts';
-import { RELEASES } from '../../core/api/index.ts';
 import { asTime } from '../../core/object/fields.ts';
-import { type ResourceMetadata, readMetadata } from '../../core/object/metadata.ts';
 import {
   determineState,
   failed,
   progressing,
   syncTimings,
   targetRefused,
+  toleratesStaleView,
   withOrphanHint,
 } from '../../core/release/attempt/index.ts';
-import { hasOtherOwner } from '../../core/release/inventory/index.ts';
-import { PAGES_OF_RELEASE } from '../../core/release/inventory/inventory-index.ts';
 import { ApiError } from '../../ports/errors.ts';
 import type { Logger } from '../../ports/logger.ts';
 import { DONE, type Reconciler, type Result } from '../../runtime/controller.ts';
-import { splitKey } from '../../runtime/object-key.ts';
 import { RENEWAL_DELAY } from '../../runtime/ownership.ts';
 import { failAttempt } from './actions/finish-attempt.ts';
 import { isRejection, isStale, isTransient, isUnexpected } from './api-errors.ts';
 import { checkTarget } from './check-target.ts';
 import { handleDeletionError } from './deletion-errors.ts';
 import { explainForbidden } from './explain-forbidden.ts';
-import { ifExists } from './if-exists.ts';
+import { loadFromInformers, loadFromServer } from './load-release.ts';
+import type { LoadedRelease } from './loaded-release.ts';
 import { observe } from './observe.ts';
 import { perform } from './perform.ts';
 import { ReconcileContext } from './reconcile-context.ts';
 import { LargeRenderError, type ReleaseCaches } from './release-cache.ts';
-import { NotOwnerError, type Services, SupersededError, TargetChangedError } from './services.ts';
+import { NotOwnerError, type Services, SupersededError, TargetChangedError, UnconfirmedViewError } from './services.ts';
 import { AGAIN, type StepResult, wait } from './step-result.ts';
-import { deleteOrphanedPage } from './write-inventory.ts';
 
 /** Requeue delay (ms) after a conflict. */
 const CONFLICT_RETRY_DELAY = 50;
@@ -50,40 +46,42 @@ export class ReleaseReconciler implements Reconciler<string> {
   }
 
   drop(key: string): void {
+    this.#options.services.baselines.forget(key);
     this.#options.caches.forget(key);
     this.#options.services.poller.forget(key);
   }
 
   async reconcile(key: string, signal: AbortSignal, log: Logger): Promise<Result> {
     const { services, caches } = this.#options;
-    const { namespace, name } = splitKey(key);
     try {
-      // Read the pages before the Release, so that a page with another owner must belong to a deleted Release.
-      const pages = services.inventories.indexed(PAGES_OF_RELEASE, key).map(readMetadata);
-      const object = await ifExists(services.home.get({ type: RELEASES, namespace, name }, { signal }));
-      const uid = object === undefined ? undefined : readMetadata(object).uid;
-      // A recreated Release may belong to another replica.
-      if (uid !== undefined && !services.mayAct(uid)) throw new NotOwnerError(`${key} is owned by another replica`);
-      for (const page of pages) if (isOrphaned(page, uid)) await deleteOrphanedPage(services.home, page);
-      if (object === undefined || uid === undefined) {
-        this.drop(key);
-        return DONE;
-      }
-      const context = await ReconcileContext.begin(services, caches.of(key, uid), object, signal);
-      try {
-        return await this.#runSteps(context, log);
-      } finally {
-        context.end();
-      }
+      const cached = loadFromInformers(services, caches, key);
+      if (cached !== undefined) return await this.#run(cached, signal, log);
+    } catch (error) {
+      if (!(error instanceof UnconfirmedViewError)) return resultOf(error);
+    }
+    try {
+      const loaded = await loadFromServer(services, caches, key, signal);
+      if (loaded !== undefined) return await this.#run(loaded, signal, log);
+      this.drop(key);
+      return DONE;
     } catch (error) {
       return resultOf(error);
     }
   }
 
-  async #runSteps(context: ReconcileContext, log: Logger): Promise<Result> {
+  async #run(loaded: LoadedRelease, signal: AbortSignal, log: Logger): Promise<Result> {
+    const context = new ReconcileContext(this.#options.services, loaded, signal, log);
+    try {
+      return await this.#runSteps(context);
+    } finally {
+      context.end();
+    }
+  }
+
+  async #runSteps(context: ReconcileContext): Promise<Result> {
     const { isLarge } = context.cache;
     for (let steps = 0; steps < MAX_STEPS; steps += 1) {
-      const step = await this.#step(context, log);
+      const step = await this.#step(context);
       // The render turned out to be large: requeue through the limiter for large Releases.
       if (context.cache.isLarge && !isLarge) return { kind: 'after', ms: 0 };
       if (step.kind === 'wait') return step.ms === Number.POSITIVE_INFINITY ? DONE : { kind: 'after', ms: step.ms };
@@ -91,22 +89,20 @@ export class ReleaseReconciler implements Reconciler<string> {
     throw new Error(`${context.key}: reconcile did not finish within ${MAX_STEPS} steps`);
   }
 
-  async #step(context: ReconcileContext, log: Logger): Promise<StepResult> {
+  async #step(context: ReconcileContext): Promise<StepResult> {
     try {
       if (!context.targetChecked) await checkTarget(context);
-      const state = determineState(await observe(context));
-      log.debug({ state: state.kind }, 'step');
+      const observed = await observe(context);
+      const state = determineState(observed);
+      if (!context.isConfirmed && !toleratesStaleView(state, observed)) throw new UnconfirmedViewError(state.kind);
+      context.log.debug({ state: state.kind }, 'step');
       const step = await perform(context, state);
       return step.kind === 'failed' ? await fail(context, step) : step;
     } catch (error) {
+      context.hadError = true;
       return (await handleDeletionError(context, error)) ?? handleError(context, error);
     }
   }
-}
-
-/** Reports whether a page belongs to a deleted Release. `uid` is that of the current Release, if there is one. */
-function isOrphaned(page: ResourceMetadata, uid: string | undefined): boolean {
-  return uid === undefined || hasOtherOwner({ uid }, { metadata: page });
 }
 
 /** Period (ms) at the start of an attempt in which a 403 is retried: a new RoleBinding takes time to propagate. */

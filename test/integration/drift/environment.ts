@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { gzipSync } from 'node:zlib';
 import { expect } from 'vitest';
+import { Baselines } from '../../../src/clusters/baselines.ts';
 import { ClusterCache } from '../../../src/clusters/cluster-cache.ts';
 import { DriftReconciler } from '../../../src/controllers/drift/drift-reconciler.ts';
 import { diffRelease } from '../../../src/controllers/drift/index.ts';
@@ -21,6 +22,7 @@ import type { Cluster, ObjectPath } from '../../../src/ports/cluster.ts';
 import type { KubernetesEvent } from '../../../src/ports/events.ts';
 import type { Result } from '../../../src/runtime/controller.ts';
 import { Indexer } from '../../../src/runtime/indexer.ts';
+import { WriteSerializer } from '../../../src/runtime/write-serializer.ts';
 import { clientsOf } from '../../../src/testing/cluster-clients.ts';
 import type { FakeClock } from '../../../src/testing/fake-clock.ts';
 
@@ -84,6 +86,8 @@ export class DriftEnv {
     this.#objects = objects;
     this.#owner = ownerOf('home', namespace, 'web', sha256);
     this.#reconciler = new DriftReconciler({
+      baselines: new Baselines(),
+      statusWrites: new WriteSerializer(server.clock),
       clock: server.clock,
       home: server.cluster,
       operatorNamespace: 'default',
@@ -91,7 +95,7 @@ export class DriftEnv {
       wake: () => {},
       releases: this.#releases,
       inventories: this.#inventories,
-      contents: { of: async () => this.digests, unsubscribe: () => {} },
+      contents: { of: async () => this.digests, current: () => '', unsubscribe: () => {} },
       events: { record: (event) => this.events.push(event), flush: async () => {} },
       requestSync: () => {
         this.syncRequests += 1;

@@ -19,6 +19,8 @@ export const releaseHealth: OperatorModule<'releases' | 'inventories' | 'globalR
       ruleRunner,
       informers,
       clusters,
+      baselines: operator.baselines,
+      statusWrites: operator.statusWrites,
       events: operator.events('convoy.kumodo.io/observer'),
       installation,
       // Safe to ignore: the failure is logged, and the release controller also watches the inventory.

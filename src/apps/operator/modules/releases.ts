@@ -14,6 +14,8 @@ export const releases: OperatorModule<'releases' | 'inventories' | 'configMaps' 
       clients,
       ...operator.sources,
       readValues: operator.readValues,
+      baselines: operator.baselines,
+      statusWrites: operator.statusWrites,
       events: operator.events('convoy.kumodo.io/release-controller'),
       installation: operator.installation,
       crossNamespace: options.crossNamespaceRefs,

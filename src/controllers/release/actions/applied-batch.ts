@@ -1,7 +1,12 @@
 import { asMap, asString } from '../../../core/object/fields.ts';
 import type { KubernetesObject } from '../../../core/object/kubernetes-object.ts';
 import type { RenderObject } from '../../../core/release/index.ts';
-import { type ControllerChange, entriesOf, entryKey } from '../../../core/release/inventory/index.ts';
+import {
+  type AppliedFields,
+  type ControllerChange,
+  entriesByKey,
+  entryKey,
+} from '../../../core/release/inventory/index.ts';
 import type { ReconcileContext } from '../reconcile-context.ts';
 import { changeEntries } from '../write-inventory.ts';
 
@@ -10,12 +15,7 @@ const FLUSH_INTERVAL = 1000;
 
 interface Applied {
   readonly ref: RenderObject['ref'];
-  readonly set: {
-    readonly renderRef: string;
-    readonly uid: string;
-    readonly generation: number;
-    readonly appliedAt: string;
-  };
+  readonly set: AppliedFields;
   /** Whether the apply created or changed the object. */
   readonly changed: boolean;
 }
@@ -34,30 +34,35 @@ export class AppliedBatch {
   async add({ ref }: RenderObject, live: KubernetesObject | undefined, applied: KubernetesObject): Promise<void> {
     const { clock } = this.#context.services;
     const metadata = asMap(applied['metadata']);
-    const { renderRef = '', time = '' } = this.#context.release.status.lastAttempted ?? {};
-    const { now } = this.#context;
     if (this.#applied.length === 0) this.#first = clock.now();
-    const set = {
-      renderRef,
-      uid: asString(metadata['uid']),
-      generation: Number(metadata['generation'] ?? 0),
-      // Never earlier than the attempt's start, or a clock that was set back would make the object look unapplied.
-      appliedAt: later(now, time),
-    };
+    const set = { ...this.#stamp(), uid: asString(metadata['uid']), generation: Number(metadata['generation'] ?? 0) };
     const changed = asMap(live?.['metadata'])['resourceVersion'] !== metadata['resourceVersion'];
     this.#applied.push({ ref, set, changed });
     if (clock.now() - this.#first >= FLUSH_INTERVAL) await this.flush();
+  }
+
+  /** Records objects that already match the render. Their entries keep their uid and generation. */
+  addUnchanged(objects: readonly RenderObject[]): void {
+    const set = this.#stamp();
+    for (const { ref } of objects) this.#applied.push({ ref, set, changed: false });
+  }
+
+  #stamp(): AppliedFields {
+    const { renderRef = '', time = '' } = this.#context.release.status.lastAttempted ?? {};
+    // Never earlier than the attempt's start, or a clock that was set back would make the object look unapplied.
+    return { renderRef, appliedAt: later(this.#context.now, time) };
   }
 
   async flush(): Promise<void> {
     const applied = this.#applied;
     this.#applied = [];
     if (applied.length === 0) return;
-    const entries = new Map(entriesOf(this.#context.pages).map((entry) => [entryKey(entry), entry]));
+    const entries = entriesByKey(this.#context.pages);
     const changes = applied.map(({ ref, set, changed }): ControllerChange => {
       const entry = entries.get(entryKey(ref));
       // After a crash between the apply and this write, the entry has an outdated generation.
-      const other = changed || entry?.uid !== set.uid || entry.generation !== set.generation;
+      const after = { ...entry, ...set };
+      const other = changed || entry?.uid !== after.uid || entry?.generation !== after.generation;
       // An earlier assessment of the same render is stale if the object has been changed or recreated.
       const stale = other && entry?.assessedRenderRef === set.renderRef;
       return { entry: ref, set: stale ? { ...set, assessedRenderRef: undefined } : set };

@@ -1,8 +1,15 @@
 import { asString, field, type JsonMap } from '../../../core/object/fields.ts';
 import type { KubernetesObject } from '../../../core/object/kubernetes-object.ts';
 import { isTerminating } from '../../../core/object/metadata.ts';
-import { adoptionPatch, collidingPorts, takeoverPatch, withLiveValues } from '../../../core/release/attempt/index.ts';
+import {
+  adoptionPatch,
+  collidingPorts,
+  REPLICAS,
+  takeoverPatch,
+  withLiveValues,
+} from '../../../core/release/attempt/index.ts';
 import { bindsUser } from '../../../core/release/binding-subjects.ts';
+import { ignoredPaths } from '../../../core/release/ignored-paths.ts';
 import {
   CONTROLLER_MANAGER,
   isNeverRecreated,
@@ -12,12 +19,14 @@ import {
   releaseIdOf,
   withOwner,
 } from '../../../core/release/index.ts';
+import { entryKey } from '../../../core/release/inventory/index.ts';
 import { ApiError, isNotFound } from '../../../ports/errors.ts';
 import { failureAt, isContended, isStale, isTransient } from '../api-errors.ts';
 import { pathOfRendered } from '../paths.ts';
 import type { ReconcileContext } from '../reconcile-context.ts';
 import { type StepResult, wait } from '../step-result.ts';
-import { foreignPaths } from './foreign-paths.ts';
+import { recordBaseline } from './baselines.ts';
+import { isAutoscaled } from './is-autoscaled.ts';
 
 /** Retry delay (ms) after a conflict with a concurrent writer. */
 const CONFLICT_RETRY_DELAY = 500;
@@ -29,6 +38,8 @@ export type Prepared =
       readonly rendered: RenderObject;
       readonly object: KubernetesObject;
       readonly live: KubernetesObject | undefined;
+      /** Whether `object` has the live replicas because an autoscaler targets it. */
+      readonly autoscaled: boolean;
     }
   | { readonly kind: 'busy' }
   | Extract<StepResult, { readonly kind: 'failed' }>;
@@ -48,9 +59,11 @@ export async function prepare(context: ReconcileContext, rendered: RenderObject)
     const message = `${objectName(rendered.ref)} belongs to the Release ${releaseIdOf(live)}; ${hint}`;
     return { kind: 'failed', outcome: 'Conflict', message };
   }
-  const paths = live === undefined ? [] : await foreignPaths(context, rendered, live);
+  const ignored = ignoredPaths(context.release.spec.syncPolicy.drift, rendered.ref);
+  const autoscaled = live !== undefined && !ignored.includes(REPLICAS) && (await isAutoscaled(context, rendered, live));
+  const paths = autoscaled ? [...ignored, REPLICAS] : ignored;
   const object = withOwner(withLiveValues(rendered.object, live, paths), context.owner);
-  return { kind: 'ready', rendered, object, live };
+  return { kind: 'ready', rendered, object, live, autoscaled };
 }
 
 type Ready = Extract<Prepared, { readonly kind: 'ready' }>;
@@ -74,15 +87,20 @@ export async function dryRun(context: ReconcileContext, { rendered, object, live
 /** Applies one object, adopting it first if the Release doesn't own it yet. */
 export async function applyObject(
   context: ReconcileContext,
-  { rendered, object, live }: Ready,
+  { rendered, object, live, autoscaled }: Ready,
 ): Promise<
   Exclude<StepResult, { readonly kind: 'again' }> | { readonly kind: 'applied'; readonly object: KubernetesObject }
 > {
+  // The response may be lost although the object changes.
+  context.baselines.forget(entryKey(rendered.ref));
   try {
     if (live !== undefined && !(await takeOver(context, rendered, object, live))) {
       return wait(CONFLICT_RETRY_DELAY);
     }
-    return { kind: 'applied', object: await apply(context, rendered, object, false) };
+    const response = await apply(context, rendered, object, false);
+    // The desired replicas change when the autoscaler is deleted, which no baseline would show.
+    if (!autoscaled) recordBaseline(context, rendered, response);
+    return { kind: 'applied', object: response };
   } catch (error) {
     if (live !== undefined && shouldRecreate(context, rendered, error))
       return (await ownBindingFailure(context, rendered, live)) ?? recreate(context, rendered, object, live);
@@ -91,16 +109,14 @@ export async function applyObject(
   }
 }
 
-async function apply(
+function apply(
   context: ReconcileContext,
   rendered: RenderObject,
   object: KubernetesObject,
   dry: boolean,
 ): Promise<KubernetesObject> {
-  const { cluster } = await context.target();
   const force = context.release.spec.syncPolicy.conflicts === 'Force';
-  const options = { fieldManager: CONTROLLER_MANAGER, force, ...(dry ? { dryRun: true } : {}) };
-  return cluster.apply(pathOfRendered(rendered), object, options);
+  return context.apply(pathOfRendered(rendered), object, { force, ...(dry ? { dryRun: true } : {}) });
 }
 
 /**

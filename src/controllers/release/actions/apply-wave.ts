@@ -2,13 +2,16 @@ import { asTime } from '../../../core/object/fields.ts';
 import { readMetadata } from '../../../core/object/metadata.ts';
 import { isRetrying } from '../../../core/release/attempt/index.ts';
 import { isPrerequisite, type RenderObject } from '../../../core/release/index.ts';
-import { countsForHealth, entriesOf, entryKey } from '../../../core/release/inventory/index.ts';
+import { countsForHealth, entriesByKey, entriesOf, entryKey } from '../../../core/release/inventory/index.ts';
 import { isCompletionRecorded } from '../../../core/release/jobs.ts';
+import { mapInSlices } from '../../../runtime/in-slices.ts';
 import type { ReconcileContext } from '../reconcile-context.ts';
 import { AGAIN, type StepResult, wait } from '../step-result.ts';
 import { changeEntries } from '../write-inventory.ts';
 import { AppliedBatch } from './applied-batch.ts';
-import { applyObject, dryRun, type Prepared, prepare } from './apply-object.ts';
+import { applyObject, dryRun, prepare } from './apply-object.ts';
+import { carryOverBaseline } from './baselines.ts';
+import { tryCreate } from './create-object.ts';
 import { prerequisitesReady } from './prerequisites-ready.ts';
 
 /** Poll interval (ms) while waiting for a terminating object, a Namespace or a CRD. */
@@ -38,43 +41,82 @@ async function skipCompletedJobs(context: ReconcileContext, wave: number): Promi
 }
 
 async function applyStage(context: ReconcileContext, stage: readonly RenderObject[]): Promise<StepResult> {
-  const due = unapplied(context, stage);
-  if (due.length > 0) {
-    const prepared = await inParallel(due, (object) => prepare(context, object));
-    const blocked = prepared.find((one): one is Exclude<Prepared, { kind: 'ready' }> => one.kind !== 'ready');
-    if (blocked?.kind === 'failed') return blocked;
-    if (blocked !== undefined) return wait(POLL_INTERVAL);
-    const ready = prepared.filter((one) => one.kind === 'ready');
-    // Dry-run the whole stage first, so that nothing is applied if the server rejects one object.
-    if (ready.length > 1) {
-      const refused = (await inParallel(ready, (one) => dryRun(context, one))).find((step) => step.kind === 'failed');
-      if (refused !== undefined) return refused;
-    }
-    const step = await applyAll(context, ready);
+  const batch = new AppliedBatch(context);
+  try {
+    const step = await applyDue(context, unapplied(context, stage), batch);
     if (step.kind !== 'again') return step;
+  } finally {
+    // Record the applied objects even after an error.
+    await batch.flush();
   }
   const hasPrerequisites = stage.some(({ ref }) => isPrerequisite(ref));
   return hasPrerequisites && !(await prerequisitesReady(context, stage)) ? wait(POLL_INTERVAL) : AGAIN;
 }
 
-async function applyAll(
+/** Applies those of the objects that would change. */
+async function applyDue(
   context: ReconcileContext,
-  ready: readonly Extract<Prepared, { kind: 'ready' }>[],
+  due: readonly RenderObject[],
+  batch: AppliedBatch,
 ): Promise<StepResult> {
-  const batch = new AppliedBatch(context);
-  try {
-    for (const one of ready) {
-      const applied = await applyObject(context, one);
-      if (applied.kind !== 'applied') return applied;
-      await batch.add(one.rendered, one.live, applied.object);
-      // Interrupt a long wave when the spec changes. The next reconcile resumes it if the render is still desired.
-      if (isOutdated(context)) return wait(0);
-    }
-    return AGAIN;
-  } finally {
-    // Record the applied objects even after an error.
-    await batch.flush();
+  if (isFirstInstall(context)) return install(context, due, batch);
+  const entries = entriesByKey(context.pages);
+  const isUnchanged = await mapInSlices(due, (one) => carryOverBaseline(context, one, entries.get(entryKey(one.ref))));
+  const step = await validateAndApply(
+    context,
+    due.filter((_, index) => !isUnchanged[index]),
+    batch,
+  );
+  // Only now: a stage that fails its validation leaves all its entries at the previous render.
+  if (step.kind === 'again') batch.addUnchanged(due.filter((_, index) => isUnchanged[index]));
+  return step;
+}
+
+function isFirstInstall({ release: { status } }: ReconcileContext): boolean {
+  const { lastAttempted, lastApplied, history = [] } = status;
+  return (
+    lastAttempted?.attempt === 1 && lastAttempted.upgrade !== true && lastApplied === undefined && history.length <= 1
+  );
+}
+
+/** Creates objects with one request each. From the first one that can't be created so, the rest are read first. */
+async function install(
+  context: ReconcileContext,
+  objects: readonly RenderObject[],
+  batch: AppliedBatch,
+): Promise<StepResult> {
+  for (const [index, rendered] of objects.entries()) {
+    const created = await tryCreate(context, rendered);
+    if (created === undefined) return validateAndApply(context, objects.slice(index), batch);
+    await batch.add(rendered, undefined, created);
+    if (isOutdated(context)) return wait(0);
   }
+  return AGAIN;
+}
+
+/** Applies all objects or, if one belongs to another Release or fails its dry run, none. */
+async function validateAndApply(
+  context: ReconcileContext,
+  objects: readonly RenderObject[],
+  batch: AppliedBatch,
+): Promise<StepResult> {
+  const prepared = await inParallel(objects, (object) => prepare(context, object));
+  const blocked = prepared.find((one) => one.kind !== 'ready');
+  if (blocked !== undefined) return blocked.kind === 'failed' ? blocked : wait(POLL_INTERVAL);
+  const ready = prepared.filter((one) => one.kind === 'ready');
+  const affectsRunning = !isFirstInstall(context) || ready.some(({ live }) => live !== undefined);
+  if (ready.length > 1 && affectsRunning) {
+    const refused = (await inParallel(ready, (one) => dryRun(context, one))).find((step) => step.kind === 'failed');
+    if (refused !== undefined) return refused;
+  }
+  for (const one of ready) {
+    const applied = await applyObject(context, one);
+    if (applied.kind !== 'applied') return applied;
+    await batch.add(one.rendered, one.live, applied.object);
+    // Interrupt a long wave when the spec changes. The next reconcile resumes it if the render is still desired.
+    if (isOutdated(context)) return wait(0);
+  }
+  return AGAIN;
 }
 
 /** Reports whether the informer cache shows that the Release was changed, deleted or recreated in this reconcile. */
@@ -90,7 +132,7 @@ function isOutdated({ release, services }: ReconcileContext): boolean {
 function unapplied(context: ReconcileContext, stage: readonly RenderObject[]): readonly RenderObject[] {
   const { lastAttempted } = context.release.status;
   const begun = asTime(lastAttempted?.time) ?? 0;
-  const entries = new Map(entriesOf(context.pages).map((entry) => [entryKey(entry), entry]));
+  const entries = entriesByKey(context.pages);
   return stage.filter(({ ref }) => {
     const entry = entries.get(entryKey(ref));
     return entry?.renderRef !== lastAttempted?.renderRef || (asTime(entry?.appliedAt) ?? 0) < begun;

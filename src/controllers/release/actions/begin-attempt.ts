@@ -1,6 +1,8 @@
+import type { ReleaseStatus } from '../../../core/api/index.ts';
 import { asTime } from '../../../core/object/fields.ts';
 import {
   type AttemptStart,
+  annotatedRequest,
   attemptBegun,
   attemptNumber,
   failed,
@@ -11,12 +13,13 @@ import {
   syncTimings,
 } from '../../../core/release/attempt/index.ts';
 import { SYNC_REQUESTED, shortRef } from '../../../core/release/index.ts';
-import { entriesOf } from '../../../core/release/inventory/index.ts';
+import { entriesOf, entryKey } from '../../../core/release/inventory/index.ts';
 import { hadSecretValues } from '../../../core/release/secret-values.ts';
 import { attemptPlan, renderOfRef } from '../observe.ts';
 import type { ReconcileContext } from '../reconcile-context.ts';
 import { AGAIN, type StepResult } from '../step-result.ts';
 import { checkTakeOver } from './check-take-over.ts';
+import { logAttempt } from './log-attempt.ts';
 import { recordRemediationEvent } from './remediate.ts';
 import { stopHooks } from './stop-hooks.ts';
 
@@ -31,6 +34,7 @@ export async function beginAttempt(context: ReconcileContext, state: StateOf<'At
   }
   const stopped = (await checkTakeOver(context, render)) ?? (await stopHooks(context));
   if (stopped.kind !== 'again') return stopped;
+  await context.acquireSlot();
   const { status, metadata } = release;
   const attempt = attemptNumber(status, renderRef);
   const rows = cause === 'Retry' ? hooksKeptForRetry(status.hooks ?? [], entriesOf(context.pages)) : [];
@@ -60,14 +64,30 @@ export async function beginAttempt(context: ReconcileContext, state: StateOf<'At
   };
   await context.writeStatus(attemptBegun(release, start));
   context.plan = plan;
+  // A manual sync and a retry apply every object.
+  const appliesAll = cause === 'Retry' || cache.requests.has('Manual') || annotatedRequest(release) === 'Manual';
+  context.baselines.retain(new Set(appliesAll ? [] : plan.entries.map(entryKey)));
+  cache.requests.clear();
+  reportStart(context, state, status);
+  return AGAIN;
+}
+
+/** Logs the start of an attempt. Only an unusual start gets an Event. `status` is the one from before the start. */
+function reportStart(
+  context: ReconcileContext,
+  { renderRef, revision, cause }: StateOf<'AttemptDue'>,
+  status: ReleaseStatus,
+): void {
+  logAttempt(context, 'attempt started', { trigger: cause });
   const before = status.lastAttempted;
   if (before !== undefined && before.outcome === undefined && before.renderRef !== renderRef) {
     context.recordEvent('Normal', 'AttemptSuperseded', 'Apply', `${before.revision} is superseded by ${revision}`);
   }
   const action = cause === 'Retry' ? status.remediation?.action : undefined;
   if (action === 'Retry' || action === 'Repeat') recordRemediationEvent(context, status.remediation);
-  cache.requests.clear();
-  const timeout = Math.round(syncTimings(release).timeout / 1000);
+  if (cause === 'NewRender') return;
+  const attempt = attemptNumber(status, renderRef);
+  const timeout = Math.round(syncTimings(context.release).timeout / 1000);
   const what = `${revision} (render ${shortRef(renderRef)}), attempt ${attempt}, for at most ${timeout}s`;
   context.recordEvent(
     'Normal',
@@ -75,7 +95,6 @@ export async function beginAttempt(context: ReconcileContext, state: StateOf<'At
     'Apply',
     cause === 'Rollback' ? `rolling back to ${what}` : `applying ${what}`,
   );
-  return AGAIN;
 }
 
 /**

@@ -7,10 +7,12 @@ import {
   healthyFrom,
   type StatusChange,
 } from '../../../core/release/attempt/index.ts';
+import { shortRef } from '../../../core/release/index.ts';
 import { clearRebuiltPatch, entriesOf, isRebuilt } from '../../../core/release/inventory/index.ts';
 import type { ReconcileContext } from '../reconcile-context.ts';
 import { AGAIN, type StepResult } from '../step-result.ts';
 import { patchPage } from '../write-inventory.ts';
+import { logAttempt } from './log-attempt.ts';
 import { prune } from './prune.ts';
 
 /** Prunes removed objects and marks the attempt as succeeded. Doesn't wait for the objects to disappear. */
@@ -30,6 +32,9 @@ export async function finishAttempt(
   }
   await context.writeStatus(succeeded(context));
   const count = entriesOf(context.pages).filter(({ hook, prune: gone }) => hook === undefined && gone !== true).length;
+  const { held } = context.release.status;
+  if (held === undefined) logAttempt(context, 'attempt succeeded', { objects: count });
+  else logAttempt(context, 'rolled back', { objects: count, from: shortRef(held.from) });
   const revision = context.release.status.lastApplied?.revision ?? '';
   context.recordEvent('Normal', 'AttemptSucceeded', 'Apply', `applied ${revision}: ${count} objects`);
   return AGAIN;
@@ -46,6 +51,7 @@ function succeeded({ release, pages, now, services }: ReconcileContext): StatusC
 
 export async function failAttempt(context: ReconcileContext, failure: AttemptFailure): Promise<StepResult> {
   await context.writeStatus(attemptFailed(context.release, failure, context.now));
+  logAttempt(context, 'attempt failed', { reason: failure.outcome, cause: failure.message });
   context.recordEvent('Warning', failure.outcome, 'Apply', failure.message);
   return AGAIN;
 }

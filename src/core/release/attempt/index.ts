@@ -11,6 +11,7 @@ export { dropsReplicas, isScaledBy, REPLICAS, withLiveValues } from './live-valu
 export type { AttemptPlan, Observed, SourceStatus, StoredRender } from './observed.ts';
 export { mustOutlive, type PruneDecision, pruneDecision } from './prune-decision.ts';
 export { ROLLBACK_NEEDS_HEALTH } from './remediation.ts';
+export { toleratesStaleView } from './stale-view.ts';
 export type { Failure, Remediation, State, StateOf } from './state.ts';
 export * from './status-changes.ts';
 export { annotatedRequest, blockedRequest, SYNC_REASONS, type SyncReason } from './sync-request.ts';

@@ -1,9 +1,16 @@
+import { canonicalJson } from '../../object/canonical-json.ts';
 import { asList, asMap, asString, field, isMap } from '../../object/fields.ts';
 import type { KubernetesObject } from '../../object/kubernetes-object.ts';
 import { PathTree } from '../path-tree.ts';
 import { ownsAfterAdoption } from './adoption.ts';
 
 export const REPLICAS = '/spec/replicas';
+
+/** Reports whether the render sets other replicas than the live object has. */
+export function replicasDiffer(rendered: KubernetesObject, live: KubernetesObject): boolean {
+  const wanted = field(rendered['spec'], 'replicas');
+  return wanted !== undefined && canonicalJson(wanted) !== canonicalJson(field(live['spec'], 'replicas'));
+}
 
 /** Reports whether the render omits replicas that convoy owns, so that an apply would reset them. */
 export function dropsReplicas(rendered: KubernetesObject, live: KubernetesObject): boolean {

@@ -4,9 +4,10 @@ import { assertNever } from '../../object/assert-never.ts';
 import { displayName } from '../../object/display-name.ts';
 import { asTime } from '../../object/fields.ts';
 import { shortRef } from '../canonical.ts';
+import { BRIEF_PHASE } from '../health/deferral.ts';
 import { planPages } from '../inventory/index.ts';
 import type { PlannedHook } from '../plan.ts';
-import { progressing } from './conditions.ts';
+import { lastAttemptReport, progressing } from './conditions.ts';
 import { type Gate, gateHealthOf, gateOf } from './health-gate.ts';
 import { assessedHook, hasSucceeded, hookProgress, hookState, hookTitle } from './hook-progress.ts';
 import type { AttemptPlan, Observed } from './observed.ts';
@@ -155,7 +156,8 @@ function gateState(run: Run, wave: number | 'all'): State | undefined {
       return undefined;
     case 'closed': {
       const report = progressing(`waiting for ${wave === 'all' ? 'everything' : `wave ${wave}`} to become healthy`);
-      return waitingState(run.observed, report, Math.min(run.until, gate.recheckAt ?? run.until));
+      const until = Math.min(run.until, gate.recheckAt ?? run.until);
+      return briefWait(run, gate.waitingFor, until) ?? waitingState(run.observed, report, until);
     }
     case 'failed': {
       const where = wave === 'all' ? 'after the last wave' : `wave ${wave}`;
@@ -164,6 +166,13 @@ function gateState(run: Run, wave: number | 'all'): State | undefined {
     default:
       return assertNever(gate);
   }
+}
+
+/** Returns a state that goes on reporting the apply, if the awaited entries have only just been applied. */
+function briefWait({ observed }: Run, awaited: readonly InventoryEntry[], until: number): State | undefined {
+  const appliedAt = Math.max(...awaited.map((entry) => asTime(entry.appliedAt) ?? 0));
+  if (Math.abs(observed.now - appliedAt) >= BRIEF_PHASE) return undefined;
+  return waitingState(observed, lastAttemptReport(observed.release), Math.min(until, appliedAt + BRIEF_PHASE));
 }
 
 /** Returns the state after the last wave is applied. */

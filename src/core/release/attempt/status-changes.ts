@@ -1,7 +1,7 @@
 import type { Release, ReleaseStatus } from '../../api/index.ts';
 import { withAttempt, withResult } from '../history.ts';
 import type { PlannedHook } from '../plan.ts';
-import { currentReport, failed, lastAttemptReport, progressing, type Report } from './conditions.ts';
+import { type Condition, currentReport, failed, lastAttemptReport, progressing, type Report } from './conditions.ts';
 import { type HookRow, hookTitle, rowOf } from './hook-progress.ts';
 import { withoutAction } from './remediation-state.ts';
 import type { AttemptCause, Failure, Phase, Remediation } from './state.ts';
@@ -54,6 +54,11 @@ export interface AttemptStart {
 export function ownStatus(status: ReleaseStatus): OwnStatus {
   const { conditions: _, healthSummary: __, ...own } = status;
   return own;
+}
+
+/** Returns the conditions that the release controller owns. */
+export function ownConditions({ conditions = [] }: ReleaseStatus): readonly Condition[] {
+  return conditions.filter(({ type }) => type === 'Ready' || type === 'Reconciling' || type === 'Stalled');
 }
 
 /** Starts an attempt. One write sets both attempt and render, so readers can't attribute health to the wrong one. */

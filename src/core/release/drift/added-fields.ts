@@ -6,6 +6,7 @@ import {
   type FieldTree,
   type ForeignField,
   foreignFields,
+  managedFieldsOf,
   pointerOf,
   valueAt,
 } from '../managed-fields.ts';
@@ -42,6 +43,11 @@ export function addedFields(
     reported.add(path);
     return true;
   });
+}
+
+/** Reports whether `addedFields` can find anything in an object. */
+export function wasEditedByHand(live: KubernetesObject): boolean {
+  return managedFieldsOf(live).some(({ manager }) => MANUAL.test(manager));
 }
 
 function isEmpty(value: unknown): boolean {

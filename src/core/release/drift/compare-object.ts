@@ -3,7 +3,7 @@ import { asMap, asString, field, type JsonMap } from '../../object/fields.ts';
 import type { KubernetesObject } from '../../object/kubernetes-object.ts';
 import { isTerminating } from '../../object/metadata.ts';
 import { collidingPorts } from '../attempt/colliding-ports.ts';
-import { dropsReplicas, REPLICAS, withLiveValues } from '../attempt/live-values.ts';
+import { dropsReplicas, REPLICAS, replicasDiffer, withLiveValues } from '../attempt/live-values.ts';
 import {
   containsPath,
   type FieldTree,
@@ -228,11 +228,6 @@ function isSecretValue(object: KubernetesObject, [first, second]: readonly strin
   if (object['kind'] !== 'Secret' || object['apiVersion'] !== 'v1') return false;
   if (first === 'f:type' || first === 'f:immutable') return false;
   return first !== 'f:metadata' || (second !== 'f:labels' && second !== 'f:ownerReferences');
-}
-
-function replicasDiffer(rendered: KubernetesObject, live: KubernetesObject): boolean {
-  const wanted = field(rendered['spec'], 'replicas');
-  return wanted !== undefined && canonicalJson(wanted) !== canonicalJson(field(live['spec'], 'replicas'));
 }
 
 /** Copies the ownership labels and annotation from the live object, for callers that don't know the installation. */

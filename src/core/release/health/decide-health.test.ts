@@ -267,8 +267,17 @@ describe('the status that is applied', () => {
     expect(healthyStatus(moved, healthy, summary, NOW)).toBeDefined();
   });
 
-  it('gets an Event when its reason changes, except for Pending', () => {
-    expect(healthEvent(release(), healthy)).toEqual({ type: 'Normal', reason: 'Healthy', note: healthy.message });
+  it('gets an Event when its reason changes, except in a rollout that goes well', () => {
+    expect(healthEvent(release(), healthy)).toBeUndefined();
+    const failing = {
+      type: 'Healthy',
+      status: 'False',
+      reason: 'Degraded',
+      message: '',
+      lastTransitionTime: '',
+    } as const;
+    const recovering = { ...release(), status: { ...release().status, conditions: [failing] } };
+    expect(healthEvent(recovering, healthy)).toEqual({ type: 'Normal', reason: 'Healthy', note: healthy.message });
     expect(healthEvent(stored(release(), NOW), healthy)).toBeUndefined();
     const degraded = { status: 'False', reason: 'Degraded', message: 'x' } as const;
     expect(healthEvent(stored(release(), NOW), degraded)).toMatchObject({ type: 'Warning', reason: 'Degraded' });

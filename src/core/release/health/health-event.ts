@@ -15,6 +15,7 @@ const SILENT_REASONS: readonly string[] = ['NotConfigured', 'Pending'];
 /** The limit of events.k8s.io, in bytes of UTF-8. */
 const MAX_NOTE_BYTES = 1024;
 const NORMAL_REASONS: readonly string[] = ['Healthy', 'Progressing'];
+const ROLLOUT_REASONS: readonly string[] = ['Pending', ...NORMAL_REASONS];
 
 /** Returns the Event for a new Healthy condition, or undefined if it reports nothing new. */
 export function healthEvent(release: Release, condition: HealthyCondition): HealthEvent | undefined {
@@ -24,6 +25,10 @@ export function healthEvent(release: Release, condition: HealthyCondition): Heal
     return { type: 'Warning', reason: 'NoRuleSet', note: NO_RULE_SET };
   }
   if (SILENT_REASONS.includes(reason) || before?.reason === reason) return undefined;
+  // The attempt has an Event of its own when it ends.
+  const isRollingOut = release.status.lastAttempted?.outcome === undefined;
+  if (isRollingOut && [before?.reason ?? 'Pending', reason].every((one) => ROLLOUT_REASONS.includes(one)))
+    return undefined;
   return {
     type: NORMAL_REASONS.includes(reason) ? 'Normal' : 'Warning',
     reason,

@@ -8,6 +8,7 @@ export {
   withCompletion,
 } from './assessment-inputs.ts';
 export { decideHealth, type HealthDecision, type HealthInput, type RequeueState } from './decide-health.ts';
+export { deferralOf } from './deferral.ts';
 export { type HealthEvent, healthEvent } from './health-event.ts';
 export type { AssessmentProblem, AssessmentProblemReason, HealthyCondition } from './healthy-condition.ts';
 export { healthyStatus } from './healthy-status.ts';

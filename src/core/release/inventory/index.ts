@@ -10,6 +10,7 @@ export {
 } from './entry.ts';
 export type { PagePatch, PatchOperation } from './json-patch.ts';
 export {
+  entriesByKey,
   entriesOf,
   hasOtherOwner,
   type InventoryOwner,

@@ -53,12 +53,17 @@ export function hasOtherOwner(
 
 /** Returns the entries of all pages in order. If a lost write left a duplicate, the first one wins. */
 export function entriesOf(pages: readonly ReleaseInventory[]): readonly InventoryEntry[] {
+  return [...entriesByKey(pages).values()];
+}
+
+/** Returns the same entries as `entriesOf`, by `entryKey`. */
+export function entriesByKey(pages: readonly ReleaseInventory[]): ReadonlyMap<string, InventoryEntry> {
   const byKey = new Map<string, InventoryEntry>();
   for (const entry of pages.flatMap((page) => page.spec.entries)) {
     const key = entryKey(entry);
     if (!byKey.has(key)) byKey.set(key, entry);
   }
-  return [...byKey.values()];
+  return byKey;
 }
 
 /** Reports whether the inventory was rebuilt. It may then list unrelated objects, so pruning waits for a success. */

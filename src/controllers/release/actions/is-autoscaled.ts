@@ -1,24 +1,19 @@
-import { field } from '../../../core/object/fields.ts';
 import type { KubernetesObject } from '../../../core/object/kubernetes-object.ts';
 import { AUTOSCALERS } from '../../../core/object/resource-types.ts';
-import { dropsReplicas, isScaledBy, REPLICAS } from '../../../core/release/attempt/index.ts';
-import { ignoredPaths } from '../../../core/release/ignored-paths.ts';
+import { dropsReplicas, isScaledBy, replicasDiffer } from '../../../core/release/attempt/live-values.ts';
 import type { RenderObject } from '../../../core/release/index.ts';
 import { isForbidden, isNotFound } from '../../../ports/errors.ts';
 import { listAll } from '../../../runtime/list-all.ts';
 import type { ReconcileContext } from '../reconcile-context.ts';
 
-/** Returns the JSON pointers of fields that others set: ignored drift paths and autoscaled replicas. */
-export async function foreignPaths(
+/** Reports whether an apply would overwrite replicas that an autoscaler sets. */
+export async function isAutoscaled(
   context: ReconcileContext,
   { ref, object }: RenderObject,
   live: KubernetesObject,
-): Promise<readonly string[]> {
-  const ignored = ignoredPaths(context.release.spec.syncPolicy.drift, ref);
-  const changesReplicas = field(object['spec'], 'replicas') !== undefined || dropsReplicas(object, live);
-  if (!changesReplicas || ignored.includes(REPLICAS)) return ignored;
-  const scalers = await autoscalersOf(context, ref.namespace);
-  return scalers.some((scaler) => isScaledBy(scaler, object)) ? [...ignored, REPLICAS] : ignored;
+): Promise<boolean> {
+  if (!replicasDiffer(object, live) && !dropsReplicas(object, live)) return false;
+  return (await autoscalersOf(context, ref.namespace)).some((scaler) => isScaledBy(scaler, object));
 }
 
 /** Returns the rendered and the live autoscalers; only the rendered ones if listing is forbidden. */

@@ -1,0 +1,49 @@
+import type { InventoryEntry } from '../../api/index.ts';
+import { asTime } from '../../object/fields.ts';
+import type { ObserverChange } from '../inventory/index.ts';
+import type { HealthDecision, HealthInput } from './decide-health.ts';
+import { healthyOf } from './healthy-status.ts';
+
+/** Time (ms) for which a phase of a rollout isn't written to the status: many end sooner, and each write is costly. */
+export const BRIEF_PHASE = 2_000;
+/** Time (ms) for which a Release that is still queued in the release controller needs no condition. */
+const QUEUED = 60_000;
+
+/** The part of a decision that waits, in case the next decision replaces it. */
+export interface Deferral {
+  /** Remaining delay (ms) of the condition; 0 to write it now. */
+  readonly ms: number;
+  /** Whether the changes to the entries wait too. */
+  readonly entries: boolean;
+}
+
+const NO_DEFERRAL: Deferral = { ms: 0, entries: false };
+
+/**
+ * Defers a decision that only reports the progress of a rollout, while its phase is young. A failure, a success and the
+ * withdrawal of either are never deferred.
+ */
+export function deferralOf(
+  { release, entries }: Pick<HealthInput, 'release' | 'entries'>,
+  { condition, changes, triggers }: HealthDecision,
+  now: number,
+): Deferral {
+  const { lastAttempted, conditions = [] } = release.status;
+  const reasons = [healthyOf(release)?.reason ?? 'Pending', condition.reason];
+  const isProgress = reasons.every((reason) => reason === 'Pending' || reason === 'Progressing');
+  if (lastAttempted?.outcome !== undefined || !isProgress) return NO_DEFERRAL;
+  const applies =
+    condition.reason === 'Progressing' ? entries.map(({ appliedAt }) => appliedAt) : [lastAttempted?.time];
+  const isQueued = lastAttempted === undefined && conditions.length === 0;
+  const [starts, length] = isQueued ? [[release.metadata.creationTimestamp], QUEUED] : [applies, BRIEF_PHASE];
+  const age = now - Math.max(...starts.map((time) => asTime(time) ?? Number.NEGATIVE_INFINITY));
+  if (Math.abs(age) >= length) return NO_DEFERRAL;
+  return { ms: length - age, entries: triggers.length === 0 && changes.every(isMereProgress) };
+}
+
+/** Reports whether a change neither starts a deadline nor is awaited by the release controller. */
+function isMereProgress({ entry, set }: ObserverChange): boolean {
+  const { state, reason, hook } = { ...(entry as InventoryEntry), ...set };
+  const isFirst = set.firstUnhealthy !== undefined || set.assessedRenderRef !== undefined;
+  return !isFirst && hook === undefined && reason !== 'Failed' && (state === 'Healthy' || state === 'Progressing');
+}
