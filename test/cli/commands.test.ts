@@ -61,7 +61,9 @@ describe('an unknown command', () => {
   });
 });
 
-const COMMANDS = 'health rules release service recovery install operator doctor sandbox completion version'.split(' ');
+const COMMANDS = 'health rules release fleet service recovery install operator doctor sandbox completion version'.split(
+  ' ',
+);
 
 describe('the __complete protocol', () => {
   const complete = async (...words: string[]): Promise<string[]> => {

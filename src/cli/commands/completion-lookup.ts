@@ -1,5 +1,5 @@
 import { SERVICE_SETS } from '../../controllers/services/kinds.ts';
-import { RELEASES } from '../../core/api/index.ts';
+import { FLEETS, RELEASES } from '../../core/api/index.ts';
 import { plainLine } from '../../core/errors/index.ts';
 import { assertNever } from '../../core/object/assert-never.ts';
 import { refOf } from '../../core/object/fields.ts';
@@ -58,6 +58,8 @@ async function readCluster(lookup: ClusterLookup, connection: ClusterConnection)
       return listNames(connection, { type: NAMESPACES, namespace: '' });
     case 'releases':
       return listNames(connection, { type: RELEASES, namespace });
+    case 'fleets':
+      return listNames(connection, { type: FLEETS, namespace });
     case 'serviceSets':
       return listNames(connection, { type: SERVICE_SETS, namespace });
     case 'objects': {

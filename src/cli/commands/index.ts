@@ -1,6 +1,7 @@
 import type { AddCommand } from '../command-context.ts';
 import { addCompletionCommand } from './completion.ts';
 import { addDoctorCommand } from './doctor.ts';
+import { addFleetCommand } from './fleet/index.ts';
 import { addHealthCommand } from './health.ts';
 import { addInstallCommand } from './install.ts';
 import { addOperatorCommand } from './operator.ts';
@@ -16,6 +17,7 @@ export const COMMANDS: readonly AddCommand[] = [
   addHealthCommand,
   addRulesCommand,
   addReleaseCommand,
+  addFleetCommand,
   addServiceCommand,
   addRecoveryCommand,
   addInstallCommand,

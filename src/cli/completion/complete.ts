@@ -62,6 +62,9 @@ const OUTPUTS: Readonly<Record<string, Candidates>> = {
   'release get': words('table', 'json', 'yaml', 'jsonpath='),
   'release health': words('table', 'json', 'yaml', 'jsonpath='),
   'release history': words('table', 'json', 'yaml', 'jsonpath='),
+  'fleet preview': words('table', 'json', 'yaml', 'jsonpath='),
+  'fleet list': words('table', 'json', 'yaml', 'jsonpath='),
+  'fleet status': words('table', 'json', 'yaml', 'jsonpath='),
 };
 
 /** Returns the kinds that have their own rules, in lower case if the user started typing in lower case. */
@@ -75,6 +78,7 @@ async function kinds(typed: string): Promise<Candidates> {
 /** Commands whose arguments are names of objects. */
 const NAMED: readonly (readonly [RegExp, Lookup])[] = [
   [/^release (?:get|health|history|render|diff|sync|rollback|suspend|resume)$/, { of: 'releases' }],
+  [/^fleet (?!list$)/, { of: 'fleets' }],
   [/^service (?:verify|explain)$/, { of: 'serviceSets' }],
   [/^recovery (?!list$)/, { of: 'apps' }],
 ];

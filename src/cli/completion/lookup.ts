@@ -4,7 +4,7 @@ export interface Candidate {
 }
 
 export type ClusterLookup =
-  | { readonly of: 'types' | 'namespaces' | 'releases' | 'serviceSets' }
+  | { readonly of: 'types' | 'namespaces' | 'releases' | 'fleets' | 'serviceSets' }
   /** `type` is any name that kubectl accepts. */
   | { readonly of: 'objects'; readonly type: string }
   | { readonly of: 'renders'; readonly release: string };

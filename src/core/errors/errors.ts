@@ -302,6 +302,23 @@ export const ERRORS = {
     message: 'cannot read release {namespace}/{name}: {reason}',
     hint: 'update the CRDs to this version of convoy: `convoy install --only crds | kubectl apply --server-side -f -`',
   },
+  FleetsNotServed: {
+    ...usage,
+    httpStatus: 404,
+    message: '{where} does not have the Fleet CRD',
+    hint: 'run `convoy install --only crds | kubectl apply --server-side -f -`, then run it again without --only crds',
+  },
+  FleetNotFound: {
+    ...usage,
+    httpStatus: 404,
+    message: 'fleet "{name}" not found in namespace {namespace}',
+    hint: 'see `convoy fleet list -A`',
+  },
+  FleetInvalid: {
+    ...unreadable,
+    message: 'fleet {name}: {reason}',
+    hint: 'see `kubectl explain fleet.spec`',
+  },
   ServiceSetsNotServed: {
     ...usage,
     httpStatus: 404,
