@@ -61,9 +61,8 @@ describe('an unknown command', () => {
   });
 });
 
-const COMMANDS = 'health rules release fleet service recovery install operator doctor sandbox completion version'.split(
-  ' ',
-);
+const COMMANDS =
+  'health rules release fleet import service recovery install operator doctor sandbox completion version'.split(' ');
 
 describe('the __complete protocol', () => {
   const complete = async (...words: string[]): Promise<string[]> => {

@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { nodeClock } from '../../src/apps/node-clock.ts';
 import {
   API_VERSION,
   crdOf,
@@ -16,7 +17,9 @@ import { CRDS } from '../../src/core/object/resource-types.ts';
 import type { Cluster, ObjectPath } from '../../src/ports/cluster.ts';
 import { ApiError, ignoreNotFound } from '../../src/ports/errors.ts';
 import { kubeconfig } from '../../src/sandbox/kubeconfig.ts';
+import { simulateKubelets } from '../../src/sandbox/real/kubelet-simulator.ts';
 import { configMap } from '../../src/testing/contracts/cluster/harness.ts';
+import { describeMovingIn } from '../integration/moving-in/moving-in.contract.ts';
 import { runSandbox } from '../integration/running-sandbox.ts';
 import { type InstalledConvoy, installConvoy } from './installed-convoy.ts';
 
@@ -89,6 +92,18 @@ async function stateOwnerUids(namespace: string): Promise<readonly string[]> {
     ...renders.items.map((secret) => readMetadata(secret).annotations['convoy.kumodo.io/release-uid'] ?? ''),
   ];
 }
+
+describe('with running pods', () => {
+  beforeAll(() => {
+    const stop = new AbortController();
+    const kubelets = simulateKubelets({ cluster: admin, clock: nodeClock, nodes: 1 }, stop.signal);
+    return () => {
+      stop.abort();
+      return kubelets;
+    };
+  });
+  describeMovingIn(() => ({ admin, kubeconfig: kubeconfig(convoy.plane) }), 'all');
+});
 
 describe('a Release that is deleted and created again within milliseconds', () => {
   const namespace = 'again';

@@ -3,6 +3,7 @@ import { addCompletionCommand } from './completion.ts';
 import { addDoctorCommand } from './doctor.ts';
 import { addFleetCommand } from './fleet/index.ts';
 import { addHealthCommand } from './health.ts';
+import { addImportCommand } from './import/index.ts';
 import { addInstallCommand } from './install.ts';
 import { addOperatorCommand } from './operator.ts';
 import { addRecoveryCommand } from './recovery/index.ts';
@@ -18,6 +19,7 @@ export const COMMANDS: readonly AddCommand[] = [
   addRulesCommand,
   addReleaseCommand,
   addFleetCommand,
+  addImportCommand,
   addServiceCommand,
   addRecoveryCommand,
   addInstallCommand,

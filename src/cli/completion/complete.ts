@@ -79,6 +79,7 @@ async function kinds(typed: string): Promise<Candidates> {
 const NAMED: readonly (readonly [RegExp, Lookup])[] = [
   [/^release (?:get|health|history|render|diff|sync|rollback|suspend|resume)$/, { of: 'releases' }],
   [/^fleet (?!list$)/, { of: 'fleets' }],
+  [/^import hand-(?:over|back)$/, { of: 'releases' }],
   [/^service (?:verify|explain)$/, { of: 'serviceSets' }],
   [/^recovery (?!list$)/, { of: 'apps' }],
 ];

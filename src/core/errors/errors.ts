@@ -291,6 +291,7 @@ export const ERRORS = {
     message: '{where} does not have the Release CRD',
     hint: 'install convoy: run `convoy install --only crds | kubectl apply --server-side -f -`, then run it again without --only crds',
   },
+  MoveRefused: { ...usage, httpStatus: 409, message: 'cannot move release {name}: {reason}', hint: '{hint}' },
   ReleaseNotFound: {
     ...usage,
     httpStatus: 404,

@@ -43,6 +43,12 @@ export const SKIP_HOOKS = `${PREFIX}skip-hooks`;
 export const ORPHAN = `${PREFIX}orphan`;
 /** Marks a Release whose objects another tool has installed. */
 export const TAKE_OVER = `${PREFIX}take-over`;
+/** Overrides TAKE_OVER. It is separate, so that applying the Release's manifest again doesn't undo a hand-over. */
+export const HANDED_OVER = `${PREFIX}handed-over`;
+/** `<kind>/<namespace>/<name>` of the Application, Kustomization or HelmRelease that the Release replaces. */
+export const IMPORTED_FROM = `${PREFIX}imported-from`;
+/** Annotation of that object: the settings that the hand-over has replaced, as JSON. */
+export const PAUSED_SETTINGS = `${PREFIX}paused-settings`;
 
 // Annotations and type of the Secrets that store renders.
 export const RENDER_SECRET_TYPE = `${PREFIX}render`;

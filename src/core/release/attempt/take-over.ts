@@ -4,7 +4,7 @@ import { field, isMap, type JsonMap } from '../../object/fields.ts';
 import type { KubernetesObject } from '../../object/kubernetes-object.ts';
 import { readMetadata } from '../../object/metadata.ts';
 import { plural } from '../../object/text.ts';
-import { MANAGED_BY_LABEL, RELEASE_ID, RELEASE_LABEL, TAKE_OVER } from '../names.ts';
+import { HANDED_OVER, MANAGED_BY_LABEL, RELEASE_ID, RELEASE_LABEL, TAKE_OVER } from '../names.ts';
 import { definedPath } from '../secret-values.ts';
 import { failed, type Report } from './conditions.ts';
 
@@ -21,7 +21,7 @@ export const TAKE_OVER_READY = 'TakeOverReady';
 export const TAKE_OVER_BLOCKED = 'TakeOverBlocked';
 
 /** Labels and annotations with which deployment tools track their objects. */
-const TRACKING: ReadonlySet<string> = new Set([
+export const TRACKING_KEYS: ReadonlySet<string> = new Set([
   MANAGED_BY_LABEL,
   RELEASE_LABEL,
   RELEASE_ID,
@@ -42,14 +42,17 @@ const MAX_LISTED_OBJECTS = 10;
 
 /** Returns the take-over annotation, which applies only until the first attempt starts. */
 export function takeOverMode({ metadata, status }: Pick<Release, 'metadata' | 'status'>): string | undefined {
-  return status.lastAttempted === undefined ? metadata.annotations[TAKE_OVER] : undefined;
+  return status.lastAttempted === undefined
+    ? (metadata.annotations[HANDED_OVER] ?? metadata.annotations[TAKE_OVER])
+    : undefined;
 }
 
 /** Returns the part of an object that a take-over must not change. */
 export function takeOverContent(object: KubernetesObject): JsonMap {
   const { status: _, ...content } = object;
   const { labels, annotations, finalizers } = readMetadata(object);
-  const untracked = (map: JsonMap) => Object.fromEntries(Object.entries(map).filter(([key]) => !TRACKING.has(key)));
+  const untracked = (map: JsonMap) =>
+    Object.fromEntries(Object.entries(map).filter(([key]) => !TRACKING_KEYS.has(key)));
   return { ...content, metadata: { labels: untracked(labels), annotations: untracked(annotations), finalizers } };
 }
 
