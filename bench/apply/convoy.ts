@@ -71,8 +71,6 @@ export async function measureConvoy(
       writeCostsMs,
     };
   } finally {
-    for (const line of convoy.log.filter(({ level }) => level === 'warn' || level === 'error').slice(0, 5))
-      console.error(JSON.stringify(line));
     await run.testbed.stop();
     await convoy.stop();
   }

@@ -30,7 +30,7 @@ if (isMainThread && process.argv.includes('operator')) {
     count(request.method, request.path, request.getHeader('content-type')),
   );
   subscribe('undici:request:create', ({ request }) => count(request.method, request.path, request.contentType));
-  const path = join(process.env.HOME, 'probe.sock');
+  const path = join(process.env.HOME, `probe-${process.pid}.sock`);
   createServer((socket) => socket.end(JSON.stringify({ pid: process.pid, requests })))
     .listen(path)
     .unref();

@@ -7,7 +7,7 @@ export { checkDependencies, type Dependencies } from './dependencies.ts';
 export { determineState } from './determine-state.ts';
 export { hooksKeptForRetry, hooksToDelete, hookTitle } from './hook-progress.ts';
 export { healthyFrom } from './last-healthy.ts';
-export { dropsReplicas, isScaledBy, REPLICAS, withLiveValues } from './live-values.ts';
+export { REPLICAS, withLiveValues } from './live-values.ts';
 export type { AttemptPlan, Observed, SourceStatus, StoredRender } from './observed.ts';
 export { mustOutlive, type PruneDecision, pruneDecision } from './prune-decision.ts';
 export { ROLLBACK_NEEDS_HEALTH } from './remediation.ts';
