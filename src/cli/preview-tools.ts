@@ -1,5 +1,5 @@
 import type { SourceTools } from '../controllers/release/source/source-context.ts';
-import type { Snapshot } from '../core/release/preview/source-overrides.ts';
+import type { LocalSnapshot } from '../core/release/preview/source-overrides.ts';
 
 /**
  * Calls `work` with the operator's fetcher and renderer, and with a snapshot of the directory `local` if that is set.
@@ -7,5 +7,5 @@ import type { Snapshot } from '../core/release/preview/source-overrides.ts';
  */
 export type WithPreviewTools = <Result>(
   local: string | undefined,
-  work: (tools: SourceTools, snapshot: Snapshot | undefined, signal: AbortSignal) => Promise<Result>,
+  work: (tools: SourceTools, snapshot: LocalSnapshot | undefined, signal: AbortSignal) => Promise<Result>,
 ) => Promise<Result>;

@@ -37,7 +37,7 @@ export function versionOf(object: KubernetesObject): string {
  * Reports whether one resourceVersion of a resource is the same as or later than another. Returns false if they can't
  * be ordered: KEP-5504 promises decimal numbers for built-in and custom resources, but not for aggregated APIs.
  */
-export function isAtLeast(version: string, other: string): boolean {
+export function isSameOrNewer(version: string, other: string): boolean {
   return version === other || (DECIMAL.test(version) && DECIMAL.test(other) && BigInt(version) > BigInt(other));
 }
 

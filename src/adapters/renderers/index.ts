@@ -197,7 +197,7 @@ function createFetcher(
 }
 
 async function isSmall(request: RenderRequest): Promise<boolean> {
-  // A file chooses how many key exchanges its decryption takes.
+  // Even a small SOPS file can list enough recipients to block the event loop.
   if (request.identities !== undefined) return false;
   if (request.kind === 'texts') return areSmall(request.files);
   const isPlain = request.kind === 'folder' && request.kustomize === undefined && request.path === '';

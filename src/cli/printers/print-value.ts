@@ -33,3 +33,8 @@ export async function printValue(value: unknown, format: ValueFormat): Promise<s
       return assertNever(format);
   }
 }
+
+/** Formats objects as a `List`, as kubectl does. */
+export function printList(items: readonly unknown[], format: ValueFormat): Promise<string> {
+  return printValue({ apiVersion: 'v1', kind: 'List', metadata: {}, items }, format);
+}

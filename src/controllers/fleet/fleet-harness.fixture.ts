@@ -24,7 +24,7 @@ export const variable = (name: string): string => `\${{ ${name} }}`;
 export const releasePath = (name: string) => ({ type: RELEASES, namespace, name });
 export const listOf = (...names: readonly string[]) => ({ generators: [{ list: names.map((env) => ({ env })) }] });
 
-/** A Fleet with the Releases a, b and c. The test plays the release controller and the repository. */
+/** A Fleet with the Releases a, b and c. The test simulates the release controller and the repository. */
 export class FleetHarness {
   readonly clock = new FakeClock(1, Date.parse('2026-03-02T10:00:00Z'));
   readonly cluster = new ObjectApiCluster(emptyApi(undefined, () => this.clock.now()).api);

@@ -15,10 +15,10 @@ import type { ObjectReader } from '../../runtime/indexer.ts';
 import { metadataOf, splitKey } from '../../runtime/object-key.ts';
 import type { Ownership } from '../../runtime/ownership.ts';
 import { planFleet } from './generate.ts';
-import { GenerationCache, type GenerationOptions, RETRY_DELAY } from './generation-cache.ts';
+import { GeneratorCache, type GeneratorCacheOptions, RETRY_DELAY } from './generator-cache.ts';
 import { FIELD_MANAGER, isRejection, writeRelease } from './write-release.ts';
 
-export interface FleetReconcilerOptions extends GenerationOptions {
+export interface FleetReconcilerOptions extends GeneratorCacheOptions {
   readonly cluster: Pick<Cluster, 'get' | 'create' | 'update' | 'apply' | 'delete'>;
   readonly fleets: ObjectReader;
   readonly releases: ObjectReader;
@@ -45,11 +45,11 @@ const STALE: Result = { kind: 'after', ms: SECOND };
 /** Creates, updates and deletes the Releases of Fleets. Keys are `namespace/name`. */
 export class FleetReconciler implements Reconciler<string> {
   readonly #options: FleetReconcilerOptions;
-  readonly #generations: GenerationCache;
+  readonly #generated: GeneratorCache;
 
   constructor(options: FleetReconcilerOptions) {
     this.#options = options;
-    this.#generations = new GenerationCache(options);
+    this.#generated = new GeneratorCache(options);
   }
 
   async reconcile(key: string, signal: AbortSignal, log: Logger): Promise<Result> {
@@ -70,7 +70,7 @@ export class FleetReconciler implements Reconciler<string> {
   }
 
   drop(key: string): void {
-    this.#generations.delete(key);
+    this.#generated.delete(key);
   }
 
   async #rollOut(key: string, context: FleetContext): Promise<Result> {
@@ -78,7 +78,7 @@ export class FleetReconciler implements Reconciler<string> {
     const { fleet, signal } = context;
     if (fleet.spec.suspend)
       return this.#finish(context, reportedStatus(fleet, SUSPENDED, clock.now()), Number.POSITIVE_INFINITY);
-    const { result, expiresAt } = await this.#generations.get(key, fleet, signal);
+    const { result, expiresAt } = await this.#generated.get(key, fleet, signal);
     if (result instanceof FleetError) {
       return this.#finish(
         context,
@@ -135,7 +135,7 @@ export class FleetReconciler implements Reconciler<string> {
     return true;
   }
 
-  /** A fetch or a large wave takes long enough for someone to suspend or change the Fleet, or for a Lease to expire. */
+  /** Reports whether the Fleet is unchanged and this replica still owns it; a fetch or a large wave can take long. */
   #mayAct({ metadata: { namespace, name, uid, generation } }: Fleet): boolean {
     const { fleets, ownership } = this.#options;
     const latest = metadataOf(fleets.get(namespace, name) ?? {});

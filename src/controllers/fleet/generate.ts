@@ -1,6 +1,6 @@
 import type { Fleet, FleetSpec } from '../../core/api/index.ts';
 import { type ClusterSecret, type Element, elementsOf } from '../../core/fleet/elements.ts';
-import { type Expanded, expandTemplate } from '../../core/fleet/expand-template.ts';
+import { type ExpandedRelease, expandTemplate } from '../../core/fleet/expand-template.ts';
 import { FleetError } from '../../core/fleet/fleet-error.ts';
 import type { Generated } from '../../core/fleet/member.ts';
 import type { FleetPlan, LiveReleases } from '../../core/fleet/plan.ts';
@@ -27,14 +27,14 @@ export async function generate(
   let emptyGenerator: string | undefined;
   for (const [index, generator] of spec.generators.entries()) {
     const path = `spec.generators[${index}]`;
-    const found = await located(path, async () =>
+    const found = await withErrorPrefix(path, async () =>
       elementsOf(generator, generator.folders && (await listFolders(generator.folders, sources)), secrets),
     );
     if (found.length === 0) emptyGenerator ??= path;
     elements.push(...found);
   }
   const expanded = await inSlices(expandTemplate(spec, elements));
-  const releases = spec.waves?.length ? await pinned(expanded, sources) : expanded;
+  const releases = spec.waves?.length ? await pinSources(expanded, sources) : expanded;
   const members = await mapInSlices(releases, (one) => ({
     ...one,
     digest: sha256(canonicalJson([one.metadata, one.spec])).slice(-32),
@@ -48,17 +48,22 @@ export function planFleet(fleet: Fleet, generated: Generated, live: LiveReleases
 }
 
 /** Pins the sources, so that a new commit reaches a Release only as a change of its spec, which waves hold back. */
-async function pinned(releases: readonly Expanded[], sources: FleetSources): Promise<readonly Expanded[]> {
-  const result: Expanded[] = [];
+async function pinSources(
+  releases: readonly ExpandedRelease[],
+  sources: FleetSources,
+): Promise<readonly ExpandedRelease[]> {
+  const result: ExpandedRelease[] = [];
   for (const release of releases) {
-    const source = await located(`source of Release ${release.metadata.name}`, () => sources.pin(release.spec.source));
+    const source = await withErrorPrefix(`source of Release ${release.metadata.name}`, () =>
+      sources.pin(release.spec.source),
+    );
     result.push({ ...release, spec: { ...release.spec, source } });
   }
   return result;
 }
 
 /** Rethrows the failures that a user can fix as a FleetError that starts with `where`. */
-async function located<Result>(where: string, work: () => Promise<Result>): Promise<Result> {
+async function withErrorPrefix<Result>(where: string, work: () => Promise<Result>): Promise<Result> {
   try {
     return await work();
   } catch (error) {

@@ -1,6 +1,6 @@
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Generator } from '../../core/fleet/elements.ts';
+import type { FleetGenerator } from '../../core/fleet/elements.ts';
 import { covers, matchesSegment, patternSegments } from '../../core/fleet/folder-pattern.ts';
 import { mapInSlices } from '../../runtime/in-slices.ts';
 import type { FleetSources } from './fleet-sources.ts';
@@ -9,17 +9,15 @@ type Segments = readonly string[];
 
 /** Returns the sorted paths of the matching folders. Throws FleetError, or an error of `sources`. */
 export async function listFolders(
-  { include, exclude = [], ...repository }: NonNullable<Generator['folders']>,
+  { include, exclude = [], ...repository }: NonNullable<FleetGenerator['folders']>,
   sources: FleetSources,
 ): Promise<readonly string[]> {
   const excluded = exclude.map(patternSegments);
   const found = new Set<string>();
   for (const pattern of include.map(patternSegments)) {
     // Fetches only the folder above the first wildcard, because a whole repository may exceed the size limit.
-    const base = pattern.slice(
-      0,
-      pattern.findIndex((segment) => segment.includes('*')),
-    );
+    const wildcard = pattern.findIndex((segment) => segment.includes('*'));
+    const base = pattern.slice(0, wildcard < 0 ? pattern.length - 1 : wildcard);
     const artifact = await sources.fetch({ ...repository, path: base.join('/') });
     try {
       for await (const folder of walk(artifact.path, base, pattern, excluded)) found.add(folder);

@@ -1,7 +1,7 @@
 import { type Fleet, RELEASES } from '../../core/api/index.ts';
 import { changedFields } from '../../core/fleet/changed-fields.ts';
 import { FLEET_LABEL, type Member } from '../../core/fleet/member.ts';
-import type { Row } from '../../core/fleet/member-state.ts';
+import type { MemberStatus } from '../../core/fleet/member-state.ts';
 import { byName } from '../../core/fleet/plan.ts';
 import { field } from '../../core/object/fields.ts';
 import type { KubernetesObject } from '../../core/object/kubernetes-object.ts';
@@ -23,7 +23,7 @@ export interface PreviewOptions {
 }
 
 /** What would happen to one Release by the end of the rollout. */
-export interface PreviewRow extends Pick<Row, 'name' | 'wave'> {
+export interface PreviewRow extends Pick<MemberStatus, 'name' | 'wave'> {
   readonly action: 'create' | 'update' | 'unchanged' | 'delete' | 'keep' | 'blocked';
   readonly detail?: string | undefined;
   /** Undefined for an obsolete Release. */

@@ -212,7 +212,7 @@ export function releaseController(context: ControllerContext, options: ReleaseCo
       if (!controller.enqueue(key)) return false;
       const cache = uid === undefined ? undefined : caches.of(key, uid);
       cache?.requests.add(reason);
-      // Again, because the request gives the key priority.
+      // Enqueue again, because the request gives the key priority.
       controller.enqueue(key);
       // A manual sync must use the latest source.
       if (reason === 'Manual') {

@@ -2,7 +2,7 @@ import { RELEASES, readInventory, readRelease } from '../../core/api/index.ts';
 import { type ResourceMetadata, readMetadata } from '../../core/object/metadata.ts';
 import { hasOtherOwner, pagesOf } from '../../core/release/inventory/index.ts';
 import { PAGES_OF_RELEASE } from '../../core/release/inventory/inventory-index.ts';
-import { isAtLeast, splitKey } from '../../runtime/object-key.ts';
+import { isSameOrNewer, splitKey } from '../../runtime/object-key.ts';
 import { ifExists } from './if-exists.ts';
 import { type LoadedRelease, releaseOf } from './loaded-release.ts';
 import { readPages } from './read-inventory.ts';
@@ -45,7 +45,7 @@ function isNew({ cache, release, pages }: LoadedRelease): boolean {
 
 function hasCaughtUp({ cache: { versions }, release, pages }: LoadedRelease): boolean {
   const isCurrent = ({ uid, resourceVersion }: ResourceMetadata): boolean =>
-    isAtLeast(resourceVersion, versions?.get(uid) ?? '');
+    isSameOrNewer(resourceVersion, versions?.get(uid) ?? '');
   return versions?.size === pages.length + 1 && [release, ...pages].every(({ metadata }) => isCurrent(metadata));
 }
 

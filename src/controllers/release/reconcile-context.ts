@@ -25,7 +25,6 @@ import {
 } from '../../core/release/attempt/index.ts';
 import { CONTROLLER_MANAGER, type Owner, ownerOf } from '../../core/release/index.ts';
 import { entriesOf, pagesOf } from '../../core/release/inventory/index.ts';
-import { hadSecretValues } from '../../core/release/secret-values.ts';
 import { desiredTarget, type Target, targetClusterOf } from '../../core/release/target-cluster.ts';
 import type { ApplyOptions, Cluster, ObjectPath } from '../../ports/cluster.ts';
 import { isForbidden, isUnavailable } from '../../ports/errors.ts';
@@ -217,7 +216,7 @@ export class ReconcileContext {
   /** Whether the applied objects may contain Secret values anywhere, so that messages must not quote them. */
   get secretValues(): boolean {
     const renderRef = this.plan?.renderRef ?? this.#release.status.lastAttempted?.renderRef;
-    return hadSecretValues(this.cache.stored?.find((one) => one.renderRef === renderRef)?.inputs ?? '');
+    return this.cache.hadSecretValues(renderRef) ?? false;
   }
 
   /** The source's content, if this reconcile has fetched it. */

@@ -1,5 +1,6 @@
 import type { SourceStatus, SyncReason } from '../../core/release/attempt/index.ts';
 import type { Render } from '../../core/release/index.ts';
+import { hadSecretValues } from '../../core/release/secret-values.ts';
 import type { Cluster } from '../../ports/cluster.ts';
 
 /** Metadata of a stored render. */
@@ -68,6 +69,12 @@ export class ReleaseCache {
   /** Whether an attempt is running or a sync was requested. Such work goes before the start of other attempts. */
   get hasPriority(): boolean {
     return this.isAttemptRunning || this.requests.size > 0;
+  }
+
+  /** Reports whether a stored render used Secret values. Returns undefined if the render isn't known. */
+  hadSecretValues(renderRef: string | undefined): boolean | undefined {
+    const stored = this.stored?.find((one) => one.renderRef === renderRef);
+    return stored && hadSecretValues(stored.inputs);
   }
 
   get render(): Render | undefined {

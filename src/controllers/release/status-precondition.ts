@@ -3,7 +3,7 @@ import { canonicalJson } from '../../core/object/canonical-json.ts';
 import type { KubernetesObject } from '../../core/object/kubernetes-object.ts';
 import { readMetadata } from '../../core/object/metadata.ts';
 import { ownConditions, ownStatus } from '../../core/release/attempt/index.ts';
-import { isAtLeast } from '../../runtime/object-key.ts';
+import { isSameOrNewer } from '../../runtime/object-key.ts';
 
 /**
  * Returns the resourceVersion that a status write must find: that of the Release it was decided on, or that of a later
@@ -12,7 +12,7 @@ import { isAtLeast } from '../../runtime/object-key.ts';
 export function statusPrecondition(decidedOn: Release, versions: readonly (KubernetesObject | undefined)[]): string {
   let newest = decidedOn.metadata.resourceVersion;
   for (const object of versions) {
-    if (object === undefined || isAtLeast(newest, readMetadata(object).resourceVersion)) continue;
+    if (object === undefined || isSameOrNewer(newest, readMetadata(object).resourceVersion)) continue;
     const read = readRelease(object);
     if ('value' in read && basisOf(read.value) === basisOf(decidedOn)) newest = read.value.metadata.resourceVersion;
   }

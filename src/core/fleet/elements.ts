@@ -5,7 +5,7 @@ import type { ResourceMetadata } from '../object/metadata.ts';
 import { FleetError } from './fleet-error.ts';
 import type { Variables } from './variables.ts';
 
-export type Generator = FleetSpec['generators'][number];
+export type FleetGenerator = FleetSpec['generators'][number];
 export type ClusterSecret = Pick<ResourceMetadata, 'name' | 'labels' | 'annotations'>;
 
 /** The input of one Release. */
@@ -22,7 +22,7 @@ const VARIABLE_ANNOTATION = 'vars.convoy.kumodo.io/';
 
 /** Returns every combination of a generator's list elements, folders and clusters. Throws FleetError. */
 export function elementsOf(
-  generator: Generator,
+  generator: FleetGenerator,
   folders: readonly string[] | undefined,
   secrets: readonly ClusterSecret[],
 ): readonly Element[] {

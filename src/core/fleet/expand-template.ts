@@ -9,7 +9,7 @@ import { Substitution } from './variables.ts';
 type Template = FleetSpec['template'];
 
 /** The template with the variables of one element. */
-export interface Expanded extends Template {
+export interface ExpandedRelease extends Template {
   /** Index in `spec.waves`, or its length for the final wave. */
   readonly wave: number;
 }
@@ -19,7 +19,7 @@ const MAX_TOTAL_SIZE = 8_000_000;
 const RELEASE_NAME = /^(?=.{1,200}$)[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/;
 
 /** Returns a Release for each element, ordered by wave and name. Throws FleetError if any of them is invalid. */
-export function* expandTemplate(spec: FleetSpec, elements: readonly Element[]): Steps<readonly Expanded[]> {
+export function* expandTemplate(spec: FleetSpec, elements: readonly Element[]): Steps<readonly ExpandedRelease[]> {
   checkCount(elements.length);
   if (/\{\{ *folder\./.test(spec.template.spec.serviceAccountName ?? '')) {
     throw new FleetError(
@@ -28,7 +28,7 @@ export function* expandTemplate(spec: FleetSpec, elements: readonly Element[]): 
   }
   const waves = (spec.waves ?? []).map(({ selector }, index) => matcherOf(selector, `spec.waves[${index}].selector`));
   const origins = new Map<string, string>();
-  const releases: Expanded[] = [];
+  const releases: ExpandedRelease[] = [];
   let size = 0;
   for (const element of elements) {
     const origin = element.origin.join(', ');

@@ -3,7 +3,7 @@ import type { Fleet, FleetStatus } from '../api/index.ts';
 import { plural, truncate } from '../object/text.ts';
 import { conditionsOf, failed, progressing, type Report } from '../release/attempt/conditions.ts';
 import { wholeSeconds } from '../release/health/observed-fields.ts';
-import type { Row } from './member-state.ts';
+import type { MemberStatus } from './member-state.ts';
 import type { FleetPlan } from './plan.ts';
 
 /** Keeps the status of the largest Fleet below the size limit of etcd. */
@@ -28,7 +28,7 @@ export function plannedStatus(
   rejections: ReadonlyMap<string, string>,
   now: number,
 ): FleetStatus {
-  const rows = plan.rows.map((row): Row => {
+  const rows = plan.rows.map((row): MemberStatus => {
     const message = rejections.get(row.name);
     return message === undefined ? row : { ...row, state: row.state === 'Obsolete' ? row.state : 'Failed', message };
   });
@@ -42,18 +42,18 @@ export function plannedStatus(
   };
 }
 
-function countsOf(rows: readonly Row[]): { readonly total: number; readonly ready: number } {
+function countsOf(rows: readonly MemberStatus[]): { readonly total: number; readonly ready: number } {
   return {
     total: rows.filter(({ state }) => state !== 'Obsolete').length,
     ready: rows.filter(({ state }) => state === 'Ready').length,
   };
 }
 
-function reportOf(rows: readonly Row[]): Report {
+function reportOf(rows: readonly MemberStatus[]): Report {
   const { total, ready } = countsOf(rows);
   const obsolete = rows.length > total ? `, ${rows.length - total} obsolete` : '';
   const summary = `${ready} of ${plural(total, 'Release')} ready${obsolete}`;
-  const first = (wanted: Row['state']) => rows.find(({ state }) => state === wanted);
+  const first = (wanted: MemberStatus['state']) => rows.find(({ state }) => state === wanted);
   const row = first('Failed') ?? first('Progressing') ?? first('Suspended') ?? first('Waiting');
   if (row === undefined)
     return { ready: { status: 'True', reason: 'Succeeded', message: summary }, reconciling: false, stalled: false };

@@ -7,9 +7,9 @@ import { wholeSeconds } from '../release/health/observed-fields.ts';
 import { FLEET_LABEL, isUpToDate, type Member } from './member.ts';
 
 /** An entry of `status.releases`. */
-export type Row = NonNullable<FleetStatus['releases']>[number];
+export type MemberStatus = NonNullable<FleetStatus['releases']>[number];
 
-export interface MemberState extends Pick<Row, 'state' | 'message'> {
+export interface MemberState extends Pick<MemberStatus, 'state' | 'message'> {
   /** Time (Unix ms) at which the state changes without an event. */
   readonly until?: number;
 }
@@ -42,7 +42,8 @@ export function memberState(member: Member, live: KubernetesObject | undefined, 
 function healthState(release: Release, { soak, now }: MemberOptions): MemberState {
   const condition = (name: string) => release.status.conditions?.find(({ type }) => type === name);
   const ready = condition('Ready');
-  if (ready?.observedGeneration !== release.metadata.generation) return { state: 'Progressing', message: UPDATED };
+  if (ready?.observedGeneration !== release.metadata.generation)
+    return { state: 'Progressing', message: NOT_RECONCILED };
   if (ready.status === 'Unknown' || ready.reason === 'DependencyNotReady')
     return { state: 'Progressing', message: ready.message };
   if (ready.status === 'False') return { state: 'Failed', message: `${ready.reason}: ${ready.message}` };
@@ -62,4 +63,4 @@ function healthState(release: Release, { soak, now }: MemberOptions): MemberStat
 }
 
 /** Message of a Release whose latest spec hasn't been reconciled. */
-export const UPDATED = 'waiting for the release controller';
+export const NOT_RECONCILED = 'waiting for the release controller';

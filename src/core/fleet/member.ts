@@ -2,7 +2,7 @@ import { API_VERSION, GROUP, type Release } from '../api/index.ts';
 import { asList, asMap, field, isMap, type JsonMap, parseJsonMap } from '../object/fields.ts';
 import type { KubernetesObject } from '../object/kubernetes-object.ts';
 import { type ResourceMetadata, readMetadata } from '../object/metadata.ts';
-import type { Expanded } from './expand-template.ts';
+import type { ExpandedRelease } from './expand-template.ts';
 
 /** Label with the name of the Fleet that may update a Release. */
 export const FLEET_LABEL = `${GROUP}/fleet`;
@@ -10,7 +10,7 @@ export const FLEET_LABEL = `${GROUP}/fleet`;
 const FLEET_APPLIED = `${GROUP}/fleet-applied`;
 
 /** A Release as its Fleet wants it. */
-export interface Member extends Expanded {
+export interface Member extends ExpandedRelease {
   /** Digest of its metadata and spec. */
   readonly digest: string;
 }

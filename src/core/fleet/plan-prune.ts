@@ -5,7 +5,7 @@ import { MINUTE } from '../object/time-units.ts';
 import { millisecondsOf } from '../release/attempt/sync-timings.ts';
 import { wholeSeconds } from '../release/health/observed-fields.ts';
 import { type Generated, isWrittenBy } from './member.ts';
-import type { Row } from './member-state.ts';
+import type { MemberStatus } from './member-state.ts';
 import type { FleetPlan, LiveReleases } from './plan.ts';
 
 /** Decides what happens to the Releases that the Fleet no longer generates. */
@@ -24,9 +24,9 @@ export function planPrune(
   const recorded = new Map(fleet.status.releases?.map(({ name, obsoleteSince }) => [name, obsoleteSince]));
   const deletions: string[] = [];
   let until = Number.POSITIVE_INFINITY;
-  const rows = obsolete.map(([name, object]): Row => {
+  const rows = obsolete.map(([name, object]): MemberStatus => {
     const obsoleteSince = recorded.get(name) ?? wholeSeconds(now);
-    const row = (message: string): Row => ({ name, state: 'Obsolete', message, obsoleteSince });
+    const row = (message: string): MemberStatus => ({ name, state: 'Obsolete', message, obsoleteSince });
     if (isTerminating(object)) return row('is being deleted');
     if (prune === undefined) return row('kept; delete it, or set spec.prune');
     if (problem !== undefined) return row(`kept: ${problem.message}`);

@@ -3,7 +3,7 @@ import { fieldAt } from '../object/fields.ts';
 import type { Steps } from '../object/steps.ts';
 import { millisecondsOf } from '../release/attempt/sync-timings.ts';
 import type { Generated, Member } from './member.ts';
-import { type MemberState, memberState, type Row, UPDATED } from './member-state.ts';
+import { type MemberState, type MemberStatus, memberState, NOT_RECONCILED } from './member-state.ts';
 import type { FleetPlan, LiveReleases } from './plan.ts';
 import { planPrune } from './plan-prune.ts';
 
@@ -25,7 +25,7 @@ interface Wave {
 export function* planRollout(fleet: Fleet, generated: Generated, live: LiveReleases, now: number): Steps<FleetPlan> {
   const { waves: named = [] } = fleet.spec;
   const waves: readonly Wave[] = [...named, named.length === 0 ? {} : { name: '(rest)' }];
-  const rows: Row[] = [];
+  const rows: MemberStatus[] = [];
   const writes: Member[] = [];
   let until = Number.POSITIVE_INFINITY;
   let problem: FleetPlan['problem'];
@@ -47,7 +47,7 @@ export function* planRollout(fleet: Fleet, generated: Generated, live: LiveRelea
     writes.push(...due.map(({ member }) => member));
     rows.push(
       ...assessed.map((one) =>
-        rowOf(due.includes(one) ? { ...one, state: 'Progressing', message: UPDATED } : one, wave, waiting),
+        rowOf(due.includes(one) ? { ...one, state: 'Progressing', message: NOT_RECONCILED } : one, wave, waiting),
       ),
     );
     until = Math.min(until, ...assessed.flatMap((one) => one.until ?? []));
@@ -80,7 +80,7 @@ function dueIn({ maxParallel = Number.POSITIVE_INFINITY }: Wave, assessed: reado
   return assessed.filter(({ state }) => state === 'Waiting').slice(0, Math.max(maxParallel - running, 0));
 }
 
-function rowOf({ member, state, message: detail, skipped }: Assessed, wave: Wave, waiting: string): Row {
+function rowOf({ member, state, message: detail, skipped }: Assessed, wave: Wave, waiting: string): MemberStatus {
   const message = [skipped && '(skipped)', state === 'Waiting' ? waiting : detail].filter(Boolean).join(' ');
   return {
     name: member.metadata.name,

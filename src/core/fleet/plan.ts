@@ -1,12 +1,12 @@
 import { asString, field } from '../object/fields.ts';
 import type { KubernetesObject } from '../object/kubernetes-object.ts';
 import type { Member } from './member.ts';
-import type { Row } from './member-state.ts';
+import type { MemberStatus } from './member-state.ts';
 
 /** What a reconcile of a Fleet does. */
 export interface FleetPlan {
   /** The state of each Release after the writes. */
-  readonly rows: readonly Row[];
+  readonly rows: readonly MemberStatus[];
   /** Releases to create or update now. */
   readonly writes: readonly Member[];
   /** Names of the Releases to delete now. */

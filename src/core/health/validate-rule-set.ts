@@ -1,6 +1,6 @@
 import { asString, field } from '../object/fields.ts';
 import type { KubernetesObject } from '../object/kubernetes-object.ts';
-import { truncate } from '../object/text.ts';
+import { truncate, truncateList } from '../object/text.ts';
 import { type CompiledSet, compileSet, fieldsOf } from './compile.ts';
 import { readRuleSet } from './read-rule-set.ts';
 import { type ReferencedPath, referencedPathsOf } from './referenced-paths.ts';
@@ -76,8 +76,7 @@ function reportOf(
     const message = count === 1 ? '1 rule compiles' : `${count} rules compile`;
     return { status: 'True', reason: 'RulesCompile', message };
   }
-  const more = messages.length > MAX_LISTED_ERRORS ? [`and ${messages.length - MAX_LISTED_ERRORS} more`] : [];
-  const message = truncate([...messages.slice(0, MAX_LISTED_ERRORS), ...more].join('\n'), MAX_MESSAGE);
+  const message = truncate(truncateList(messages, MAX_LISTED_ERRORS).join('\n'), MAX_MESSAGE);
   return {
     status: 'False',
     reason: 'RuleInvalid',

@@ -3,9 +3,9 @@ import { asMap, type JsonMap, refOf } from '../object/fields.ts';
 import type { KubernetesObject } from '../object/kubernetes-object.ts';
 import { readMetadata } from '../object/metadata.ts';
 import { managedFieldsOf, union } from '../release/managed-fields.ts';
-import { MANAGED_BY_LABEL } from '../release/names.ts';
+import { ARGO_TRACKING_ID, MANAGED_BY_LABEL } from '../release/names.ts';
 import { disownPatch } from '../release/ownership.ts';
-import { ARGO_TRACKING_ID, type Origin } from './origin.ts';
+import type { Origin } from './origin.ts';
 
 /** The field manager of a tool, and the metadata by which it recognizes an object as its own. */
 interface Tracking {

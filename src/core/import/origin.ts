@@ -7,7 +7,6 @@ import { IMPORTED_FROM, PAUSED_SETTINGS } from '../release/names.ts';
 export const ARGO_GROUP = 'argoproj.io';
 export const KUSTOMIZE_GROUP = 'kustomize.toolkit.fluxcd.io';
 export const HELM_GROUP = 'helm.toolkit.fluxcd.io';
-export const ARGO_TRACKING_ID = 'argocd.argoproj.io/tracking-id';
 
 const GROUPS = { Application: ARGO_GROUP, Kustomization: KUSTOMIZE_GROUP, HelmRelease: HELM_GROUP };
 const SKIP_RECONCILE = 'argocd.argoproj.io/skip-reconcile';

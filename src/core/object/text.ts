@@ -10,3 +10,8 @@ export function truncate(text: string, limit: number): string {
 export function plural(count: number, word: string): string {
   return `${count} ${word}${count === 1 ? '' : 's'}`;
 }
+
+/** Returns the first `limit` items, followed by `and N more` if there are others. */
+export function truncateList(items: readonly string[], limit: number): readonly string[] {
+  return items.length <= limit ? items : [...items.slice(0, limit), `and ${items.length - limit} more`];
+}

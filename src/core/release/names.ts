@@ -18,6 +18,7 @@ export const ARGO_SYNC_WAVE = 'argocd.argoproj.io/sync-wave';
 export const ARGO_HOOK = 'argocd.argoproj.io/hook';
 export const ARGO_HOOK_DELETE_POLICY = 'argocd.argoproj.io/hook-delete-policy';
 export const ARGO_SYNC_OPTIONS = 'argocd.argoproj.io/sync-options';
+export const ARGO_TRACKING_ID = 'argocd.argoproj.io/tracking-id';
 export const FLUX_PRUNE = 'kustomize.toolkit.fluxcd.io/prune';
 export const HELM_HOOK = 'helm.sh/hook';
 export const HELM_HOOK_WEIGHT = 'helm.sh/hook-weight';

@@ -71,3 +71,8 @@ export function disownPatch(live: KubernetesObject): KubernetesObject {
     },
   };
 }
+
+/** Reports whether an object's release-id names a Release. Ignores the installation ID, which the CLI doesn't know. */
+export function hasReleaseId(live: KubernetesObject, release: Readonly<Record<'namespace' | 'name', string>>): boolean {
+  return releaseIdOf(live).endsWith(`/${release.namespace}/${release.name}`);
+}

@@ -52,7 +52,7 @@ export function planOf(render: Render, options: PlanOptions): Plan {
   const hookRun = `${shortRef(render.renderRef)}-${options.attempt}`;
   const hooks = (phase: HookPhase): readonly PlannedHook[] =>
     render.objects
-      .filter((one) => runs(one, phase, options))
+      .filter((one) => runsInPhase(one, phase, options))
       .map((one) => ({ ...asRun(one, recordedRun(one, phase, options) ?? hookRun), phase }))
       .sort((a, b) => a.directives.wave - b.directives.wave || compareHooks(a, b));
   return {
@@ -79,7 +79,7 @@ export function entriesOfPlan(
 ): readonly PlannedEntry[] {
   const objects = waves.flatMap(({ stages }) => stages.flat()).map((one) => plannedEntry(one));
   const seen = new Set<string>();
-  const runs = phases
+  const runsInPhase = phases
     .flatMap((phase) => hooks[phase])
     .concat(retained.filter(({ phase }) => phases.includes(phase)))
     .map((hook) => plannedEntry(hook, hook.phase))
@@ -87,7 +87,7 @@ export function entriesOfPlan(
       const key = [group, kind, namespace, name].join('|');
       return !seen.has(key) && seen.add(key);
     });
-  return [...objects, ...runs];
+  return [...objects, ...runsInPhase];
 }
 
 function plannedEntry({ ref, resource, directives }: RenderObject, hook?: HookPhase): PlannedEntry {
@@ -131,11 +131,10 @@ export function keptFromPruning(
   if (asString(annotations[HELM_RESOURCE_POLICY]).trim().toLowerCase() === 'keep') {
     return `it has the annotation ${HELM_RESOURCE_POLICY}: keep`;
   }
-  if (
-    [annotations, field(live['metadata'], 'labels')].some(
-      (map) => asString(field(map, FLUX_PRUNE)).toLowerCase() === 'disabled',
-    )
-  ) {
+  const fluxPrune = [annotations, field(live['metadata'], 'labels')].map((map) =>
+    asString(field(map, FLUX_PRUNE)).toLowerCase(),
+  );
+  if (fluxPrune.includes('disabled')) {
     return `it has ${FLUX_PRUNE}: disabled`;
   }
   const keeping = deletion ? ['Delete=false', 'Delete=confirm'] : ['Prune=false', 'Prune=confirm'];
@@ -144,7 +143,8 @@ export function keptFromPruning(
   return isProtected(entry) ? `a ${entry.kind} is pruned only with the annotation ${PRUNE}: "true"` : undefined;
 }
 
-export function runs(
+/** Reports whether an object is a hook that the attempt runs in this phase. */
+export function runsInPhase(
   { directives }: RenderObject,
   phase: HookPhase,
   { appliedBefore, rollback, skipHooks }: PlanOptions,
@@ -162,7 +162,7 @@ function retainedHooks({ objects }: Render, options: PlanOptions): readonly Plan
     if (one.ref.name === '' || one.directives.deletePolicies.includes('Succeeded')) return [];
     if (runsToCompletion(one.ref) && options.skipHooks !== true) return [];
     return one.directives.hooks
-      .filter(({ phase }) => !runs(one, phase, options))
+      .filter(({ phase }) => !runsInPhase(one, phase, options))
       .map(({ phase }) => ({ ...one, phase }));
   });
 }

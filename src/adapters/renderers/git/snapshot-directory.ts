@@ -2,7 +2,7 @@ import { lstat, mkdir, stat } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { plainLine } from '../../../core/errors/index.ts';
-import type { Snapshot } from '../../../core/release/preview/source-overrides.ts';
+import type { LocalSnapshot } from '../../../core/release/preview/source-overrides.ts';
 import { terminalError } from '../../../ports/renderer.ts';
 import { ProgramError, type RunProgram } from '../../../ports/source-tools.ts';
 
@@ -24,7 +24,7 @@ export async function snapshotDirectory(
   directory: string,
   repository: string,
   { run, searchPath, signal }: SnapshotOptions,
-): Promise<Snapshot> {
+): Promise<LocalSnapshot> {
   const cwd = resolve(directory);
   if (!(await stat(cwd).catch(() => undefined))?.isDirectory())
     throw terminalError(`${plainLine(directory)} is not a directory; fix --local`);

@@ -18,7 +18,7 @@ import {
   MAX_DEPENDENCIES,
   missingDependencies,
   repositoryKey,
-  TOO_MANY,
+  TOO_MANY_DEPENDENCIES,
 } from './missing-dependencies.ts';
 import { readValueFiles } from './value-files.ts';
 
@@ -87,7 +87,7 @@ export class ChartInputsFetch {
     const parseYaml = (text: string) => this.#tools.parseYaml(text, this.#slot);
     const subcharts: Subchart[] = [];
     for (const dependency of await missingDependencies(chart.path, { parseYaml, pickVersion })) {
-      if (this.#digests.length >= MAX_DEPENDENCIES) throw terminalError(TOO_MANY);
+      if (this.#digests.length >= MAX_DEPENDENCIES) throw terminalError(TOO_MANY_DEPENDENCIES);
       try {
         const isLocal = dependency.repository.startsWith('file://');
         subcharts.push(await (isLocal ? this.#local(dependency, git, lineage) : this.#remote(dependency)));

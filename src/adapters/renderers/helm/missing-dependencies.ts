@@ -22,7 +22,7 @@ interface Tools {
 
 /** Maximum number of dependencies to fetch for a Release. */
 export const MAX_DEPENDENCIES = 64;
-export const TOO_MANY = `the chart needs more than ${MAX_DEPENDENCIES} dependencies; vendor them in charts/`;
+export const TOO_MANY_DEPENDENCIES = `the chart needs more than ${MAX_DEPENDENCIES} dependencies; vendor them in charts/`;
 /** Size limit of Chart.yaml and Chart.lock. */
 const MAX_FILE_BYTES = 256 << 10;
 /** Maximum length of a name, range or URL. Longer ones are cut, and then not found. */
@@ -48,7 +48,7 @@ export async function missingDependencies(chart: string, tools: Tools): Promise<
   const vendored = await vendoredNames(join(chart, 'charts'));
   const missing = declared.filter(({ name, repository }) => repository !== '' && !vendored.has(name));
   if (missing.length === 0) return [];
-  if (missing.length > MAX_DEPENDENCIES) throw terminalError(TOO_MANY);
+  if (missing.length > MAX_DEPENDENCIES) throw terminalError(TOO_MANY_DEPENDENCIES);
   const lockFile = legacy === undefined ? 'Chart.lock' : 'requirements.lock';
   const lock = await readDependencies(chart, lockFile, tools);
   const resolved = missing.map((wanted) => {

@@ -1,3 +1,4 @@
+import { truncateList } from '../../../core/object/text.ts';
 import { type RenderedObject, SourceError } from '../../../ports/renderer.ts';
 import type { ParseManifests } from '../../../ports/source-tools.ts';
 
@@ -12,9 +13,7 @@ const MAX_LISTED_PROBLEMS = 2;
 
 /** Combines a render's problems into a one-line error. */
 export function problemsError(problems: readonly string[]): SourceError {
-  const listed = problems.slice(0, MAX_LISTED_PROBLEMS).join('; ');
-  const rest = problems.length - MAX_LISTED_PROBLEMS;
-  return new SourceError(rest > 0 ? `${listed}; and ${rest} more` : listed, 'terminal');
+  return new SourceError(truncateList(problems, MAX_LISTED_PROBLEMS).join('; '), 'terminal');
 }
 
 /**

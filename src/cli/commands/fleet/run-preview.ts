@@ -9,7 +9,7 @@ import { sourceInfo } from '../../../core/source/source-kinds.ts';
 import type { CommandContext } from '../../command-context.ts';
 import { EXIT } from '../../exit-code.ts';
 import type { ClusterFlags } from '../../options/cluster-flags.ts';
-import { parseValueOutput, printValue } from '../../printers/print-value.ts';
+import { parseValueOutput, printList } from '../../printers/print-value.ts';
 import { readObjects } from '../../read-inputs.ts';
 import { failWithProblems } from '../../terminal.ts';
 import { throwUsageError } from '../../usage-error.ts';
@@ -61,8 +61,7 @@ export async function runPreview(
         if (warning) await io.err(`${plainLine(`warning: fleet ${fleet.metadata.name}: ${warning}`)}\n`);
       }
     }
-    if (format.kind !== 'table')
-      await io.out(await printValue({ apiVersion: 'v1', kind: 'List', metadata: {}, items }, format));
+    if (format.kind !== 'table') await io.out(await printList(items, format));
     return isBlocked ? EXIT.notHealthy : EXIT.ok;
   });
 }

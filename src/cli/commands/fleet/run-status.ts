@@ -7,7 +7,7 @@ import type { CommandContext } from '../../command-context.ts';
 import { EXIT } from '../../exit-code.ts';
 import type { ClusterFlags } from '../../options/cluster-flags.ts';
 import { ageOf } from '../../printers/age.ts';
-import { parseValueOutput, printValue } from '../../printers/print-value.ts';
+import { parseValueOutput, printList, printValue } from '../../printers/print-value.ts';
 import { listObjects } from '../release/read-release.ts';
 import { withCluster } from '../with-cluster.ts';
 import { fleetTable, shortHashes } from './fleet-table.ts';
@@ -37,8 +37,7 @@ export function runList(flags: StatusFlags, context: CommandContext): Promise<nu
         message,
       ];
     });
-    if (format.kind !== 'table')
-      await io.out(await printValue({ apiVersion: 'v1', kind: 'List', metadata: {}, items }, format));
+    if (format.kind !== 'table') await io.out(await printList(items, format));
     else if (rows.length === 0)
       await io.err(`no fleets found${namespace === '' ? '' : ` in namespace ${namespace}`}\n`);
     else await io.out(fleetTable(['NAMESPACE', 'NAME', 'READY', 'AGE', 'STATUS'], rows));

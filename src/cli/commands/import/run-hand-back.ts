@@ -8,7 +8,7 @@ import { readMetadata } from '../../../core/object/metadata.ts';
 import { plural } from '../../../core/object/text.ts';
 import { entriesOf } from '../../../core/release/inventory/index.ts';
 import { IMPORTED_FROM, ORPHAN, PRUNE, SKIP_HOOKS } from '../../../core/release/names.ts';
-import { releaseIdOf } from '../../../core/release/ownership.ts';
+import { hasReleaseId, releaseIdOf } from '../../../core/release/ownership.ts';
 import { ignoreNotFound } from '../../../ports/errors.ts';
 import type { CommandContext } from '../../command-context.ts';
 import { EXIT } from '../../exit-code.ts';
@@ -90,8 +90,7 @@ async function returnObject(
   const path = pathOfEntry(entry);
   const live = await ignoreNotFound(connection.cluster.get(path, call));
   if (live === undefined || entry.uid !== readMetadata(live).uid) return false;
-  const owner = releaseIdOf(live);
-  if (!owner.endsWith(`/${release.metadata.namespace}/${release.metadata.name}`)) return owner === '';
+  if (!hasReleaseId(live, release.metadata)) return releaseIdOf(live) === '';
   const { manager, patch } = handBackPatch(live, release, origin);
   await connection.cluster.patch(path, 'merge', patch, { fieldManager: manager, ...call });
   return true;

@@ -26,7 +26,7 @@ interface Comparison {
   readonly readers: ClusterDriftReaders;
   readonly release: Release;
   readonly liveSecrets: boolean;
-  /** Reports whether the render brings the namespace or the kind of an object. */
+  /** Reports whether the render contains the Namespace or the CRD of an object. */
   readonly isPrepared: (ref: ObjectRef) => boolean;
 }
 

@@ -1,5 +1,6 @@
 import type { Release } from '../../../core/api/index.ts';
 import { displayName } from '../../../core/object/display-name.ts';
+import { truncateList } from '../../../core/object/text.ts';
 import { gateHealthOf, gateOf } from '../../../core/release/attempt/health-gate.ts';
 import { entriesOf } from '../../../core/release/inventory/index.ts';
 import { isAccessDenied } from '../../../ports/errors.ts';
@@ -24,5 +25,5 @@ export async function readBlockers(session: ClusterSession, release: Release): P
     const pending = entry.renderRef === renderRef ? 'not assessed yet' : 'not applied yet';
     return `${displayName(entry)}: ${entry.assessedRenderRef === renderRef ? entry.message || entry.state : pending}`;
   });
-  return lines.length > MAX_LISTED ? [...lines.slice(0, MAX_LISTED), `and ${lines.length - MAX_LISTED} more`] : lines;
+  return truncateList(lines, MAX_LISTED);
 }

@@ -1,11 +1,11 @@
 import { RELEASES, type Release } from '../../../core/api/index.ts';
-import { ConvoyError } from '../../../core/errors/index.ts';
 import { refOf } from '../../../core/object/fields.ts';
 import type { KubernetesObject } from '../../../core/object/kubernetes-object.ts';
 import { readMetadata } from '../../../core/object/metadata.ts';
 import { formatProblem } from '../../../manifests/index.ts';
 import { ApiError, ignoreNotFound } from '../../../ports/errors.ts';
 import { readObjects } from '../../read-inputs.ts';
+import { throwUsageError } from '../../usage-error.ts';
 import type { ClusterSession } from '../with-cluster.ts';
 import { findRelease, parseRelease } from './read-release.ts';
 import type { Invocation } from './target-cluster.ts';
@@ -16,16 +16,12 @@ export interface Subject {
   readonly live: Release | undefined;
 }
 
-function usage(reason: string, hint: string): ConvoyError {
-  return new ConvoyError('UsageInvalid', { reason, hint });
-}
-
 /** Reads a Release from the cluster, or its spec from `--filename`. Throws ConvoyError. */
 export async function readSubject({ session, flags }: Invocation, name: string | undefined): Promise<Subject> {
   const empty = (['filename', 'revision', 'local'] as const).find((flag) => flags[flag] === '');
-  if (empty !== undefined) throw usage(`--${empty} is empty`, 'give it a value, or remove it');
+  if (empty !== undefined) throwUsageError(`--${empty} is empty`, 'give it a value, or remove it');
   if (flags.filename === undefined) {
-    if (name === undefined) throw usage('no Release given', 'name one, or use -f FILE');
+    if (name === undefined) throwUsageError('no Release given', 'name one, or use -f FILE');
     const { release } = await findRelease(session, name);
     return { release, live: release };
   }
@@ -33,7 +29,7 @@ export async function readSubject({ session, flags }: Invocation, name: string |
   const ref = refOf(object);
   const metadata = { name: ref.name, namespace: ref.namespace || session.connection.namespace };
   if ((flags.namespace ?? metadata.namespace) !== metadata.namespace) {
-    throw usage(`the Release in ${flags.filename} is in namespace ${ref.namespace}`, 'remove --namespace');
+    throwUsageError(`the Release in ${flags.filename} is in namespace ${ref.namespace}`, 'remove --namespace');
   }
   const { annotations } = readMetadata(object);
   const wanted = {
@@ -58,18 +54,19 @@ async function releaseInFile(
     objects,
     problems: [problem],
   } = await readObjects([path], io.files);
-  if (problem !== undefined) throw usage(formatProblem(problem), 'check --filename');
+  if (problem !== undefined) throwUsageError(formatProblem(problem), 'check --filename');
   const [first, ...others] = objects.filter(({ object }) => {
     const ref = refOf(object);
     return ref.group === RELEASES.group && ref.kind === 'Release' && ref.name === (name ?? ref.name);
   });
   if (first === undefined)
-    throw usage(`${path} has no Release${name ? ` ${name}` : ''}`, 'for plain manifests, use --local');
-  if (others.length > 0) throw usage(`${path} has ${others.length + 1} Releases`, 'select one by its name and file');
+    throwUsageError(`${path} has no Release${name ? ` ${name}` : ''}`, 'for plain manifests, use --local');
+  if (others.length > 0)
+    throwUsageError(`${path} has ${others.length + 1} Releases`, 'select one by its name and file');
   return first.object;
 }
 
-/** Has the server check a Release for misspelled fields, if the user may create one. */
+/** Checks a Release for misspelled fields with a dry run, if the user may create one. */
 async function validate({ connection, call }: ClusterSession, object: KubernetesObject, path: string): Promise<void> {
   const { namespace } = refOf(object);
   try {
@@ -80,6 +77,6 @@ async function validate({ connection, call }: ClusterSession, object: Kubernetes
     });
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;
-    if (error.code === 400 || error.code === 422) throw usage(error.detail, `fix ${path}`);
+    if (error.code === 400 || error.code === 422) throwUsageError(error.detail, `fix ${path}`);
   }
 }

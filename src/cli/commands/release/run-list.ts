@@ -3,7 +3,7 @@ import type { CommandContext } from '../../command-context.ts';
 import { EXIT } from '../../exit-code.ts';
 import type { ClusterFlags } from '../../options/cluster-flags.ts';
 import { parseLabelSelector } from '../../options/label-selector.ts';
-import { parseValueOutput, printValue } from '../../printers/print-value.ts';
+import { parseValueOutput, printList } from '../../printers/print-value.ts';
 import { withCluster } from '../with-cluster.ts';
 import { listLines, sortedReleases } from './list-table.ts';
 import { listObjects } from './read-release.ts';
@@ -51,7 +51,7 @@ export async function runList(flags: ListFlags, context: CommandContext): Promis
       }
       default: {
         const items = found.map(({ object }) => object);
-        await io.out(await printValue({ apiVersion: 'v1', kind: 'List', metadata: {}, items }, format));
+        await io.out(await printList(items, format));
       }
     }
     return EXIT.ok;

@@ -1,7 +1,7 @@
 import { maskedObject } from '../../../core/release/preview/masking.ts';
 import type { CommandContext } from '../../command-context.ts';
 import { EXIT } from '../../exit-code.ts';
-import { parseValueOutput, printValue } from '../../printers/print-value.ts';
+import { parseValueOutput, printList } from '../../printers/print-value.ts';
 import { printYaml } from '../../printers/yaml.ts';
 import { withCluster } from '../with-cluster.ts';
 import { readSubject } from './read-subject.ts';
@@ -23,9 +23,7 @@ export async function runRender(
     );
     const items = objects.map(maskedObject);
     await session.io.out(
-      format.kind === 'yaml'
-        ? items.map((item) => `---\n${printYaml(item)}`).join('')
-        : await printValue({ apiVersion: 'v1', kind: 'List', metadata: {}, items }, format),
+      format.kind === 'yaml' ? items.map((item) => `---\n${printYaml(item)}`).join('') : await printList(items, format),
     );
     return EXIT.ok;
   });

@@ -7,7 +7,7 @@ import type { CommandContext } from '../../command-context.ts';
 import { EXIT } from '../../exit-code.ts';
 import type { ClusterFlags } from '../../options/cluster-flags.ts';
 import { ageOf } from '../../printers/age.ts';
-import { parseValueOutput, printValue } from '../../printers/print-value.ts';
+import { parseValueOutput, printList } from '../../printers/print-value.ts';
 import { layOut } from '../../printers/table.ts';
 import { withCluster } from '../with-cluster.ts';
 import { serviceProblem } from './service-problem.ts';
@@ -48,7 +48,7 @@ export async function runList(flags: ListFlags, context: CommandContext): Promis
         break;
       }
       default:
-        await io.out(await printValue({ apiVersion: 'v1', kind: 'List', metadata: {}, items: objects }, format));
+        await io.out(await printList(objects, format));
     }
     return EXIT.ok;
   });

@@ -14,7 +14,6 @@ import {
 } from '../../../core/release/attempt/index.ts';
 import { SYNC_REQUESTED, shortRef } from '../../../core/release/index.ts';
 import { entriesOf, entryKey } from '../../../core/release/inventory/index.ts';
-import { hadSecretValues } from '../../../core/release/secret-values.ts';
 import { attemptPlan, renderOfRef } from '../observe.ts';
 import type { ReconcileContext } from '../reconcile-context.ts';
 import { AGAIN, type StepResult } from '../step-result.ts';
@@ -54,7 +53,7 @@ export async function beginAttempt(context: ReconcileContext, state: StateOf<'At
     cause,
     holdFrom,
     upgrade,
-    secretValues: hadSecretValues(cache.stored?.find((one) => one.renderRef === renderRef)?.inputs ?? ''),
+    secretValues: cache.hadSecretValues(renderRef) ?? false,
     total: plan.entries.filter(({ hook }) => hook === undefined).length,
     phase: hasHooks ? 'PreSync' : 'Waves',
     wave,

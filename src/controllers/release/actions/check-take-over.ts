@@ -12,7 +12,6 @@ import {
 } from '../../../core/release/attempt/take-over.ts';
 import { CONTROLLER_MANAGER, type Render, type RenderObject } from '../../../core/release/index.ts';
 import { TAKE_OVER } from '../../../core/release/names.ts';
-import { hadSecretValues } from '../../../core/release/secret-values.ts';
 import { failureAt } from '../api-errors.ts';
 import { pathOfRendered } from '../paths.ts';
 import type { ReconcileContext } from '../reconcile-context.ts';
@@ -29,8 +28,7 @@ export async function checkTakeOver(context: ReconcileContext, render: Render): 
     await context.writeReport(failed(TAKE_OVER_BLOCKED, message, true));
     return wait(interval);
   }
-  const stored = context.cache.stored?.find(({ renderRef }) => renderRef === render.renderRef);
-  const secretValues = stored === undefined || hadSecretValues(stored.inputs);
+  const secretValues = context.cache.hadSecretValues(render.renderRef) ?? true;
   const objects = render.objects.filter(({ directives }) => directives.hooks.length === 0);
   const obstacles: string[] = [];
   for (const rendered of objects) {

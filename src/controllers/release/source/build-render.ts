@@ -1,5 +1,6 @@
 import { ENTRIES_PER_RELEASE } from '../../../core/api/index.ts';
 import { asString, field } from '../../../core/object/fields.ts';
+import { truncateList } from '../../../core/object/text.ts';
 import { isUpgrade } from '../../../core/release/attempt/index.ts';
 import { problemText, type Render, type RenderProblem, renderOf } from '../../../core/release/index.ts';
 import { entriesOf } from '../../../core/release/inventory/index.ts';
@@ -60,9 +61,7 @@ async function renderContent(
   const render = await inSlices(renderOf(documents, { ...options, ...holder }));
   if (!('problems' in render)) return render;
   const text = secretValues ? redactedProblem : problemText;
-  const shown = render.problems.slice(0, MAX_LISTED_PROBLEMS).map(text).join('; ');
-  const more = render.problems.length - MAX_LISTED_PROBLEMS;
-  throw new SourceError(more > 0 ? `${shown}; and ${more} more` : shown, 'terminal');
+  throw new SourceError(truncateList(render.problems.map(text), MAX_LISTED_PROBLEMS).join('; '), 'terminal');
 }
 
 /** Formats only the location of a problem, because even names and kinds may contain Secret values. */

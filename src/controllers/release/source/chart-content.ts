@@ -28,7 +28,7 @@ export async function chartContent(
     inputs.release();
   };
   const secretValues = helm.valuesFrom?.some(({ kind }) => kind === 'Secret') ?? false;
-  // With values, the revision differs from the polled one, so the Release fetches them at its own interval.
+  // No poll covers valuesRepo. This revision differs from the polled one, so `fetchSource` keeps the sync interval.
   const revision =
     inputs.valuesRevision === undefined ? chart.revision : `${chart.revision} with values ${inputs.valuesRevision}`;
   return { kind: 'chart', artifact: { ...chart, release }, inputs, values, secretValues, revision };

@@ -19,7 +19,7 @@ export function inputsDigest(context: ReconcileContext, content: SourceContent):
     folder: sourceInfo(source)?.path,
     chart:
       source.helm === undefined ? undefined : [source.helm.chart, source.helm.releaseName ?? release.metadata.name],
-    // Unused features leave the digest as it was before they existed.
+    // Omitted when unused, so that an upgrade of the operator doesn't render every Release again.
     valueFiles: chartInputs?.valueFiles.length ? chartInputs.valueFiles : undefined,
     dependencies: chartInputs?.digests.length ? chartInputs.digests : undefined,
     skipCrds: source.helm?.skipCrds || undefined,

@@ -1,6 +1,6 @@
 import { isUpgrade } from '../../../core/release/attempt/index.ts';
 import { entriesOf } from '../../../core/release/inventory/index.ts';
-import { planOf, runs } from '../../../core/release/plan.ts';
+import { planOf, runsInPhase } from '../../../core/release/plan.ts';
 import { type PreviewObject, previewObjects } from '../../../core/release/preview/masking.ts';
 import type { Cluster } from '../../../ports/cluster.ts';
 import { SourceError } from '../../../ports/renderer.ts';
@@ -50,7 +50,7 @@ export async function previewRender({ release, pages, tools, home, target, signa
   ];
   const objects = previewObjects(ordered, placeholders, entries);
   const hooks = (['preSync', 'postSync'] as const).flatMap((phase) =>
-    objects.filter((one) => runs(one, phase, options)).map((object) => ({ phase, object })),
+    objects.filter((one) => runsInPhase(one, phase, options)).map((object) => ({ phase, object })),
   );
   const isNewRender = render.renderRef !== release.status.lastAttempted?.renderRef;
   return { revision, objects, hooks, isNewRender, isOpaque: placeholders?.length === 0 };

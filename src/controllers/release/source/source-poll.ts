@@ -3,7 +3,7 @@ import type { SourceVersion } from '../../../ports/renderer.ts';
 import { pause } from '../../../runtime/pause.ts';
 
 export interface PollResult {
-  /** Sequence number that was drawn before the server was asked. */
+  /** Sequence number, assigned when the poll starts. */
   readonly sequence: number;
   /** Unix ms. */
   readonly endedAt: number;

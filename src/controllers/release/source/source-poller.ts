@@ -3,10 +3,10 @@ import type { ResourceMetadata } from '../../../core/object/metadata.ts';
 import { FETCH_REQUESTED, SYNC_REQUESTED } from '../../../core/release/names.ts';
 import type { Clock } from '../../../ports/clock.ts';
 import type { RemoteSource, SourceCredentials, SourceFetcher, SourceVersion } from '../../../ports/renderer.ts';
+import { versionQueryOf } from '../../../ports/version-query.ts';
 import { splitKey } from '../../../runtime/object-key.ts';
 import { Semaphore } from '../../../runtime/semaphore.ts';
 import { sha256 } from '../../../runtime/sha256.ts';
-import { polledSource } from './polled-source.ts';
 import { type PollResult, SourcePoll } from './source-poll.ts';
 
 /** Limits on concurrent fetches, and on timed polls. A hanging server blocks one for the full one-minute timeout. */
@@ -126,7 +126,7 @@ export class SourcePoller {
   }
 
   #subscribe(key: string, state: ReleaseState, request: PollRequest): SourcePoll {
-    const source = polledSource(request.source);
+    const source = versionQueryOf(request.source);
     // The key has the credentials themselves: Secrets of the same name in two namespaces may grant different access.
     const pollKey = sha256(canonicalJson([source, request.credentials]));
     if (state.pollKey !== pollKey) this.unsubscribe(key);

@@ -168,7 +168,7 @@ function gateState(run: Run, wave: number | 'all'): State | undefined {
   }
 }
 
-/** Returns a state that goes on reporting the apply, if the awaited entries have only just been applied. */
+/** Returns a waiting state that needs no status write, if the last apply was less than BRIEF_PHASE ms ago. */
 function briefWait({ observed }: Run, awaited: readonly InventoryEntry[], until: number): State | undefined {
   const appliedAt = Math.max(...awaited.map((entry) => asTime(entry.appliedAt) ?? 0));
   if (Math.abs(observed.now - appliedAt) >= BRIEF_PHASE) return undefined;

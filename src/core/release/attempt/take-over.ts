@@ -1,10 +1,10 @@
 import type { Release } from '../../api/index.ts';
-import { canonicalJson } from '../../object/canonical-json.ts';
-import { field, isMap, type JsonMap } from '../../object/fields.ts';
+import { changedPaths } from '../../object/changed-paths.ts';
+import { type JsonMap } from '../../object/fields.ts';
 import type { KubernetesObject } from '../../object/kubernetes-object.ts';
 import { readMetadata } from '../../object/metadata.ts';
-import { plural } from '../../object/text.ts';
-import { HANDED_OVER, MANAGED_BY_LABEL, RELEASE_ID, RELEASE_LABEL, TAKE_OVER } from '../names.ts';
+import { plural, truncateList } from '../../object/text.ts';
+import { ARGO_TRACKING_ID, HANDED_OVER, MANAGED_BY_LABEL, RELEASE_ID, RELEASE_LABEL, TAKE_OVER } from '../names.ts';
 import { definedPath } from '../secret-values.ts';
 import { failed, type Report } from './conditions.ts';
 
@@ -27,7 +27,7 @@ export const TRACKING_KEYS: ReadonlySet<string> = new Set([
   RELEASE_ID,
   'app.kubernetes.io/instance',
   'argocd.argoproj.io/instance',
-  'argocd.argoproj.io/tracking-id',
+  ARGO_TRACKING_ID,
   'argocd.argoproj.io/installation-id',
   'kustomize.toolkit.fluxcd.io/name',
   'kustomize.toolkit.fluxcd.io/namespace',
@@ -63,33 +63,16 @@ export function takeOverContent(object: KubernetesObject): JsonMap {
  */
 export function changedFields(live: KubernetesObject, after: KubernetesObject, secretValues: boolean): string {
   const paths = changedPaths(takeOverContent(live), takeOverContent(after), '');
-  const shown = listed([...new Set(secretValues ? paths.map(definedPath) : paths)], MAX_LISTED_FIELDS, ', ');
+  const shown = truncateList([...new Set(secretValues ? paths.map(definedPath) : paths)], MAX_LISTED_FIELDS).join(', ');
   const restarts = live['apiVersion'] === 'apps/v1' && paths.some((path) => path.startsWith('.spec.template'));
   return restarts ? `${shown} (restarts its pods)` : shown;
-}
-
-function changedPaths(before: unknown, after: unknown, path: string): readonly string[] {
-  if (isMap(before) && isMap(after)) {
-    return Object.keys({ ...before, ...after }).flatMap((name) =>
-      changedPaths(field(before, name), field(after, name), `${path}.${name}`),
-    );
-  }
-  if (Array.isArray(before) && Array.isArray(after) && before.length === after.length) {
-    return before.flatMap((item, index) => changedPaths(item, after[index], `${path}[${index}]`));
-  }
-  return canonicalJson(before) === canonicalJson(after) ? [] : [path];
-}
-
-function listed(items: readonly string[], limit: number, separator: string): string {
-  const more = items.length > limit ? [`and ${items.length - limit} more`] : [];
-  return [...items.slice(0, limit), ...more].join(separator);
 }
 
 /** Returns the report of a check, given one line for each object that can't be taken over unchanged. */
 export function takeOverReport(obstacles: readonly string[], total: number): Report {
   if (obstacles.length > 0) {
     const hint = 'make the Release match the cluster, or run `convoy import hand-over --allow-changes`';
-    return failed(TAKE_OVER_BLOCKED, `${listed(obstacles, MAX_LISTED_OBJECTS, '; ')}; ${hint}`);
+    return failed(TAKE_OVER_BLOCKED, `${truncateList(obstacles, MAX_LISTED_OBJECTS).join('; ')}; ${hint}`);
   }
   const message = `${plural(total, 'object')} can be taken over unchanged; run \`convoy import hand-over\``;
   return { ready: { status: 'Unknown', reason: TAKE_OVER_READY, message }, reconciling: false, stalled: false };

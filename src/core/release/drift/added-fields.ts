@@ -45,7 +45,7 @@ export function addedFields(
   });
 }
 
-/** Reports whether `addedFields` can find anything in an object. */
+/** Reports whether an object has the field manager of a manual edit. Otherwise `addedFields` finds nothing. */
 export function wasEditedByHand(live: KubernetesObject): boolean {
   return managedFieldsOf(live).some(({ manager }) => MANUAL.test(manager));
 }

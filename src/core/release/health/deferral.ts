@@ -7,9 +7,9 @@ import { healthyOf } from './healthy-status.ts';
 /** Time (ms) for which a phase of a rollout isn't written to the status: many end sooner, and each write is costly. */
 export const BRIEF_PHASE = 2_000;
 /** Time (ms) for which a Release that is still queued in the release controller needs no condition. */
-const QUEUED = 60_000;
+const QUEUED_GRACE_PERIOD = 60_000;
 
-/** The part of a decision that waits, in case the next decision replaces it. */
+/** The writes of a decision that are delayed, because the next decision may replace them. */
 export interface Deferral {
   /** Remaining delay (ms) of the condition; 0 to write it now. */
   readonly ms: number;
@@ -20,8 +20,8 @@ export interface Deferral {
 const NO_DEFERRAL: Deferral = { ms: 0, entries: false };
 
 /**
- * Defers a decision that only reports the progress of a rollout, while its phase is young. A failure, a success and the
- * withdrawal of either are never deferred.
+ * Defers a decision that only reports the progress of a rollout, for the first BRIEF_PHASE ms of a phase. A change
+ * to or from a failure or a success is never deferred.
  */
 export function deferralOf(
   { release, entries }: Pick<HealthInput, 'release' | 'entries'>,
@@ -35,14 +35,16 @@ export function deferralOf(
   const applies =
     condition.reason === 'Progressing' ? entries.map(({ appliedAt }) => appliedAt) : [lastAttempted?.time];
   const isQueued = lastAttempted === undefined && conditions.length === 0;
-  const [starts, length] = isQueued ? [[release.metadata.creationTimestamp], QUEUED] : [applies, BRIEF_PHASE];
+  const [starts, length] = isQueued
+    ? [[release.metadata.creationTimestamp], QUEUED_GRACE_PERIOD]
+    : [applies, BRIEF_PHASE];
   const age = now - Math.max(...starts.map((time) => asTime(time) ?? Number.NEGATIVE_INFINITY));
   if (Math.abs(age) >= length) return NO_DEFERRAL;
-  return { ms: length - age, entries: triggers.length === 0 && changes.every(isMereProgress) };
+  return { ms: length - age, entries: triggers.length === 0 && changes.every(isDeferrable) };
 }
 
 /** Reports whether a change neither starts a deadline nor is awaited by the release controller. */
-function isMereProgress({ entry, set }: ObserverChange): boolean {
+function isDeferrable({ entry, set }: ObserverChange): boolean {
   const { state, reason, hook } = { ...(entry as InventoryEntry), ...set };
   const isFirst = set.firstUnhealthy !== undefined || set.assessedRenderRef !== undefined;
   return !isFirst && hook === undefined && reason !== 'Failed' && (state === 'Healthy' || state === 'Progressing');

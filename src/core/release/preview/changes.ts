@@ -3,7 +3,7 @@ import type { KubernetesObject, ObjectRef } from '../../object/kubernetes-object
 import { pruneDecision } from '../attempt/prune-decision.ts';
 import { type DriftReader, dryRunChanges, type PathDrift, pathDrift } from '../drift/compare-object.ts';
 import { ignoredPaths } from '../ignored-paths.ts';
-import { releaseIdOf } from '../ownership.ts';
+import { hasReleaseId, releaseIdOf } from '../ownership.ts';
 import { maskedDifference, type PreviewObject } from './masking.ts';
 
 /** What an attempt would do to an object. It contains no secret values. */
@@ -27,11 +27,6 @@ export function appliedSecretValues({ spec, status: { history = [] } }: Release)
   return rows.some((row) => row.secretValues) || (!isRecorded && (spec.source.helm ?? spec.decryption) !== undefined);
 }
 
-/** Ignores the installation ID, which only the operator knows. */
-function isOwnedBy(live: KubernetesObject, { metadata }: Release): boolean {
-  return releaseIdOf(live).endsWith(`/${metadata.namespace}/${metadata.name}`);
-}
-
 interface UpdateOptions {
   readonly release: Release;
   /** Whether to mask live values. */
@@ -47,7 +42,7 @@ export async function updateChange(
 ): Promise<Change> {
   const { ref, object, publicObject, directives } = rendered;
   const { syncPolicy } = release.spec;
-  const adopts = !isOwnedBy(live, release);
+  const adopts = !hasReleaseId(live, release.metadata);
   if (adopts && releaseIdOf(live) !== '' && !directives.adopt) {
     return { action: 'error', message: `it belongs to the Release ${releaseIdOf(live)}` };
   }
@@ -68,7 +63,7 @@ export async function updateChange(
 
 /** Returns what pruning would do to an object that is no longer rendered. */
 export function pruneChange(entry: InventoryEntry, live: KubernetesObject | undefined, release: Release): Change {
-  if (live === undefined || !isOwnedBy(live, release)) return { action: 'none' };
+  if (live === undefined || !hasReleaseId(live, release.metadata)) return { action: 'none' };
   const owner = { id: releaseIdOf(live), label: '' };
   const decision = pruneDecision(entry, live, owner, { prune: release.spec.syncPolicy.prune, deletion: false });
   if (decision.kind === 'keep') return { action: 'orphan', message: decision.reason };

@@ -20,7 +20,7 @@ export function sourcesAt({ spec: { source }, status }: Release, revision: strin
   return [{ helm: { ...helm, version: revision.replace(/@.*/, '') } }];
 }
 
-/** A server can't resolve a short commit, so it must be one of `known`. */
+/** Returns the refs that a revision may mean. A server can't resolve a short commit, so it must be in `known`. */
 function gitRefs(revision: string, known: readonly string[]): readonly NonNullable<Git['ref']>[] {
   const digits = commitOf(revision) || revision;
   if (/^[0-9a-f]{40}([0-9a-f]{24})?$/.test(digits)) return [{ commit: digits }];
@@ -42,14 +42,14 @@ function mapRepository({ git, helm }: Source, change: (git: Git) => Git): Source
 }
 
 /** A local directory, copied to a Git repository. */
-export interface Snapshot {
+export interface LocalSnapshot {
   readonly url: string;
   /** Whether it has a Chart.yaml. */
   readonly isChart: boolean;
 }
 
-/** Replaces the chart, repository or artifact with a directory. Returns undefined if that must be a chart but is none. */
-export function localSource(source: Source, { url, isChart }: Snapshot): Source | undefined {
+/** Replaces the chart, repository or artifact with a directory. Returns undefined if a required Chart.yaml is missing. */
+export function localSource(source: Source, { url, isChart }: LocalSnapshot): Source | undefined {
   const local = ({ path = '' }: { readonly path?: string }): Git => ({ url, path });
   const inRepository = mapRepository(source, local);
   if (source.helm === undefined) return inRepository ?? { git: local(source.oci ?? {}) };

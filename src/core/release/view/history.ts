@@ -14,7 +14,7 @@ export function isNamedBy({ renderRef, revision }: Pick<HistoryRow, 'renderRef' 
   );
 }
 
-/** Explains a row of the history whose revision doesn't tell what has changed; otherwise returns ''. */
+/** Explains a row of the history whose revision doesn't show what has changed; otherwise returns ''. */
 export function changeNote({ spec, status: { history = [] } }: Release, row: HistoryRow): string {
   const older = history.slice(history.indexOf(row) + 1);
   if (older.some(({ renderRef }) => renderRef === row.renderRef)) return 'restored';

@@ -1,8 +1,8 @@
-import type { SourceSpecs } from '../../../core/source/source-kinds.ts';
-import type { RemoteSource } from '../../../ports/renderer.ts';
+import type { SourceSpecs } from '../core/source/source-kinds.ts';
+import type { RemoteSource } from './renderer.ts';
 
 /** Returns the part of a source that determines its version, without the directory, values or Secret name. */
-export function polledSource(source: RemoteSource): RemoteSource {
+export function versionQueryOf(source: RemoteSource): RemoteSource {
   switch (source.kind) {
     case 'git':
       return { kind: 'git', git: repositoryOf(source.git) };

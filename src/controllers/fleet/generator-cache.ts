@@ -15,13 +15,13 @@ import { generate } from './generate.ts';
 /** Delay (ms) before a failed generator or a rejected write is retried. */
 export const RETRY_DELAY = 30 * SECOND;
 
-export interface GenerationOptions extends Pick<FleetSourcesOptions, 'cluster' | 'fetcher'> {
+export interface GeneratorCacheOptions extends Pick<FleetSourcesOptions, 'cluster' | 'fetcher'> {
   readonly clock: Clock;
   /** Only their metadata is read. */
   readonly secrets: ObjectReader;
 }
 
-interface Generation {
+interface CachedResult {
   /** Identifies the inputs that are in the cluster. */
   readonly inputs: string;
   readonly result: Generated | FleetError;
@@ -30,16 +30,16 @@ interface Generation {
 }
 
 /** Keeps the Releases that each Fleet generates, so that an event of a Release doesn't cause a fetch. */
-export class GenerationCache {
-  readonly #options: GenerationOptions;
-  readonly #generations = new Map<string, Generation>();
+export class GeneratorCache {
+  readonly #options: GeneratorCacheOptions;
+  readonly #results = new Map<string, CachedResult>();
 
-  constructor(options: GenerationOptions) {
+  constructor(options: GeneratorCacheOptions) {
     this.#options = options;
   }
 
   /** Returns the cached result, or generates again if it has expired or an input has changed. Throws TransportError. */
-  async get(key: string, fleet: Fleet, signal: AbortSignal): Promise<Generation> {
+  async get(key: string, fleet: Fleet, signal: AbortSignal): Promise<CachedResult> {
     const { clock, cluster, fetcher } = this.#options;
     const { uid, generation, annotations, namespace } = fleet.metadata;
     const secrets = await this.#selectedSecrets(fleet);
@@ -49,7 +49,7 @@ export class GenerationCache {
       annotations[FETCH_REQUESTED],
       secrets.map(({ resourceVersion }) => resourceVersion),
     ]);
-    const known = this.#generations.get(key);
+    const known = this.#results.get(key);
     if (known?.inputs === inputs && clock.now() < known.expiresAt) return known;
     const result = await generate(fleet.spec, secrets, { cluster, fetcher, namespace, signal }).catch(
       (error: unknown) => {
@@ -63,12 +63,12 @@ export class GenerationCache {
       result,
       expiresAt: clock.now() + (result instanceof FleetError ? Math.min(interval, RETRY_DELAY) : interval),
     };
-    this.#generations.set(key, next);
+    this.#results.set(key, next);
     return next;
   }
 
   delete(key: string): void {
-    this.#generations.delete(key);
+    this.#results.delete(key);
   }
 
   async #selectedSecrets({ metadata, spec }: Fleet): Promise<readonly ResourceMetadata[]> {
