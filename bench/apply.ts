@@ -5,7 +5,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { type ConvoyResults, INTERVAL_SECONDS, measureConvoy } from './apply/convoy.ts';
+import { type ConvoyResults, measureConvoy } from './apply/convoy.ts';
 import { measureKubectl } from './apply/kubectl.ts';
 import { OBJECTS_PER_FOLDER, serveRepository } from './apply/repository.ts';
 import type { Cost } from './apply/testbed.ts';
@@ -22,7 +22,7 @@ interface Results {
 const { values } = parseArgs({
   options: {
     releases: { type: 'string', default: '300' },
-    idle: { type: 'string', default: '180' },
+    interval: { type: 'string', default: '300' },
     operator: { type: 'string', default: join(import.meta.dirname, '../dist/convoy.cjs') },
     write: { type: 'boolean', default: false },
   },
@@ -48,7 +48,7 @@ async function measure(releases: number): Promise<Results> {
   const repository = await serveRepository(Array.from({ length: releases }, (_, index) => `app-${index}`));
   try {
     const kubectl = await measureKubectl(repository);
-    return { releases, kubectl, convoy: await measureConvoy(repository, [values.operator], Number(values.idle)) };
+    return { releases, kubectl, convoy: await measureConvoy(repository, [values.operator], Number(values.interval)) };
   } finally {
     await repository.close();
   }
@@ -56,7 +56,6 @@ async function measure(releases: number): Promise<Results> {
 
 function figuresOf({ releases, kubectl, convoy }: Results): readonly Figure[] {
   const { install, upgrade, idle } = convoy;
-  const intervals = Math.max(1, Math.round(idle.seconds / INTERVAL_SECONDS));
   return [
     atMost('from empty: time ÷ kubectl', 2, install.seconds / kubectl.install.seconds, '×', 2),
     atMost("from empty: API server's CPU ÷ kubectl", 1.5, install.serverCpu / kubectl.install.serverCpu, '×', 2),
@@ -65,7 +64,7 @@ function figuresOf({ releases, kubectl, convoy }: Results): readonly Figure[] {
     plain('one change in each: time ÷ kubectl', `${(upgrade.seconds / kubectl.upgrade.seconds).toFixed(2)} ×`),
     atMost('one change in each: for each Release', 12, total(upgrade) / releases, 'requests', 1),
     atMost('no change: own CPU', 0.3, (100 * idle.ownCpu) / idle.seconds, '% of a core', 2),
-    atMost('no change: for each interval', 1, convoy.idleGitRequests / intervals, 'Git polls', 1),
+    atMost('no change: for each interval', 1, convoy.idleGitRequests, 'Git polls'),
     plain('failing Pod to status, median', `${count(convoy.failureReportedMs)} ms`),
     plain('manual change to its correction, median', `${count(convoy.driftCorrectedMs)} ms`),
     ...Object.entries(convoy.writeCostsMs).map(([what, ms]) =>

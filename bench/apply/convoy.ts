@@ -6,6 +6,7 @@ import { API_VERSION, RELEASES } from '../../src/core/api/index.ts';
 import { asList, asString, field } from '../../src/core/object/fields.ts';
 import type { KubernetesObject } from '../../src/core/object/kubernetes-object.ts';
 import { CONFIG_MAPS, PODS } from '../../src/core/object/resource-types.ts';
+import { FETCH_REQUESTED } from '../../src/core/release/names.ts';
 import { until } from '../../src/testing/contracts/cluster/harness.ts';
 import { type InstalledConvoy, installConvoy } from '../../test/real-control-plane/installed-convoy.ts';
 import { median } from '../cluster/figure.ts';
@@ -14,7 +15,6 @@ import type { Repository } from './repository.ts';
 import { type Cost, NAMESPACE, startTestbed, type Testbed } from './testbed.ts';
 import { measureWriteCosts } from './write-costs.ts';
 
-export const INTERVAL_SECONDS = 60;
 /** A phase also pays for the requests that follow it, until there is none for this long. */
 const QUIET_MS = 3000;
 const LATENCY_SAMPLES = 9;
@@ -34,26 +34,27 @@ interface Run {
   readonly convoy: InstalledConvoy;
   readonly testbed: Testbed;
   readonly repository: Repository;
+  readonly intervalSeconds: number;
 }
 
 /** Measures the operator that Node starts with the arguments `entry`, installed on a new control plane. */
 export async function measureConvoy(
   repository: Repository,
   entry: readonly string[],
-  idleSeconds: number,
+  intervalSeconds: number,
 ): Promise<ConvoyResults> {
   const convoy = await installConvoy({
     entry: ['--require', join(import.meta.dirname, 'probe.cjs'), ...entry],
     install: ['--replicas=1'],
     operator: ['--allow-local-addresses'],
   });
-  const run = { convoy, repository, testbed: startTestbed(convoy.plane, convoy.admin, RELEASES) };
+  const run = { convoy, repository, intervalSeconds, testbed: startTestbed(convoy.plane, convoy.admin, RELEASES) };
   try {
     await convoy.tenant(NAMESPACE);
     const installed = await install(run);
     const upgraded = await upgrade(run);
     const polls = repository.requests();
-    const idle = await measure(run, () => sleep(idleSeconds * 1000), 0);
+    const idle = await measure(run, () => sleep(intervalSeconds * 1000), 0);
     const idleGitRequests = repository.requests() - polls;
     const driftCorrectedMs = await sample(run, correctDrift);
     const failureReportedMs = await sample(run, reportFailure);
@@ -86,7 +87,7 @@ async function install(run: Run): Promise<Pick<ConvoyResults, 'install' | 'first
     // All at once, so that the first Release competes with all the others.
     await Promise.all(
       repository.apps.map((name) =>
-        convoy.admin.create({ type: RELEASES, namespace: NAMESPACE }, releaseOf(name, repository.url)),
+        convoy.admin.create({ type: RELEASES, namespace: NAMESPACE }, releaseOf(name, run)),
       ),
     );
     firstHealthySeconds = ((await first) - start) / 1000;
@@ -95,19 +96,15 @@ async function install(run: Run): Promise<Pick<ConvoyResults, 'install' | 'first
   return { install: cost, firstHealthySeconds };
 }
 
-/** Commits a change to one object of each Release. The time starts with the first poll that can see the commit. */
-async function upgrade(run: Run): Promise<Cost> {
-  const { repository, testbed } = run;
+/** Commits a change to one object of each Release, and makes one Release poll. The others share that poll. */
+function upgrade(run: Run): Promise<Cost> {
+  const { convoy, repository, testbed } = run;
   const healthy = isHealthyAt(repository.commit(2));
-  const polls = repository.requests();
-  let polledAt = 0;
-  let healthyAt = 0;
-  const cost = await measure(run, async () => {
-    while (repository.requests() === polls) await sleep(20);
-    polledAt = performance.now();
-    healthyAt = await testbed.until(repository.apps.length, healthy);
+  const first = { type: RELEASES, namespace: NAMESPACE, name: repository.apps[0] ?? '' };
+  return measure(run, async () => {
+    await convoy.admin.patch(first, 'merge', { metadata: { annotations: { [FETCH_REQUESTED]: 'now' } } });
+    await testbed.until(repository.apps.length, healthy);
   });
-  return { ...cost, seconds: (healthyAt - polledAt) / 1000 };
 }
 
 async function correctDrift({ convoy: { admin } }: Run, app: string): Promise<number> {
@@ -175,9 +172,9 @@ function workOf({ requests }: Usage): number {
   return Object.entries(requests).reduce((sum, [name, count]) => (name.endsWith('leases') ? sum : sum + count), 0);
 }
 
-function releaseOf(name: string, url: string): KubernetesObject {
+function releaseOf(name: string, { repository: { url }, intervalSeconds }: Run): KubernetesObject {
   const spec = {
-    syncPolicy: { interval: `${INTERVAL_SECONDS}s` },
+    syncPolicy: { interval: `${intervalSeconds}s` },
     source: { git: { url, path: `apps/${name}`, ref: { branch: 'main' } } },
     healthAssessment: { globalRuleSetSelector: {} },
   };

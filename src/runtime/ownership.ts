@@ -37,7 +37,7 @@ export const OWNS_ALL: Ownership = {
 
 /** Returns the shard of an object: the first 48 bits of a hash of its uid, modulo the number of shards. */
 export function shardOf(uid: string, count: number): number {
-  return createHash('sha256').update(uid).digest().readUIntBE(0, 6) % count;
+  return count === 1 ? 0 : createHash('sha256').update(uid).digest().readUIntBE(0, 6) % count;
 }
 
 export interface ShardOwnershipOptions {

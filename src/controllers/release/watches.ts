@@ -40,7 +40,12 @@ function namespaceOf(object: KubernetesObject): string {
 
 /** Reports whether an update changes the spec or relevant metadata, or erases the status. Ignores other updates. */
 export const desiredStateChanged: UpdatePredicate = (object, before) =>
-  desiredState(object) !== desiredState(before) || statusErased(object, before);
+  desiredState(object) !== desiredState(before) || lostFinalizer(object, before) || statusErased(object, before);
+
+function lostFinalizer(object: KubernetesObject, before: KubernetesObject): boolean {
+  const { finalizers } = readMetadata(object);
+  return readMetadata(before).finalizers.some((one) => !finalizers.includes(one));
+}
 
 /** Reports whether an update removes status fields that this controller never removes. */
 function statusErased(object: KubernetesObject, before: KubernetesObject): boolean {
@@ -79,9 +84,7 @@ export function pollHandler(poller: SourcePoller): InformerHandler {
 
 function desiredState(object: KubernetesObject): string {
   const metadata = object['metadata'];
-  const parts = ['uid', 'generation', 'annotations', 'finalizers', 'deletionTimestamp'].map((name) =>
-    field(metadata, name),
-  );
+  const parts = ['uid', 'generation', 'annotations', 'deletionTimestamp'].map((name) => field(metadata, name));
   return canonicalJson(parts);
 }
 
