@@ -165,3 +165,12 @@ it('a commit that fails on the canary does not reach production, and its fix doe
   await fleet('resume shop');
   await expect.poll(() => fleet('status shop'), PATIENT).toMatch(/^0\n/);
 }, 240_000);
+
+it('reads one Fleet without listing them all', async () => {
+  await cluster.create({ type: FLEETS, namespace }, { ...shop({ include: ['none*'] }), metadata: { name: 'single' } });
+  const listAll = () => Promise.reject(new Error('forbidden'));
+  const { out } = await run(['fleet', 'suspend', 'single', '--kubeconfig', kubeconfig], {
+    connectCluster: async (choice) => ({ ...(await connectByKubeconfig(choice)), listAll }),
+  });
+  expect(out).toBe('fleet single suspended\n');
+});

@@ -16,6 +16,7 @@ import {
   type SourceVersion,
   terminalError,
 } from '../../ports/renderer.ts';
+import { versionQueryOf } from '../../ports/version-query.ts';
 
 export interface FleetSourcesOptions {
   readonly cluster: Pick<Cluster, 'get'>;
@@ -78,33 +79,33 @@ export class FleetSources {
 
   async #pinGit(git: Git, secret = git.secretRef?.name): Promise<Git> {
     if (git.ref?.commit !== undefined) return git;
-    const { id } = await this.#resolve({ kind: 'git', git: { url: git.url, ref: git.ref ?? {} } }, secret);
+    const { id } = await this.#resolve({ kind: 'git', git: { ref: {}, ...git } }, secret);
     return { ...git, ref: { commit: id } };
   }
 
   async #pinOci(oci: SourceSpecs['oci']): Promise<SourceSpecs['oci']> {
     if (oci.digest !== undefined) return oci;
-    const { revision } = await this.#resolve({ kind: 'oci', oci: { ...oci, path: '' } }, oci.secretRef?.name);
+    const { revision } = await this.#resolve({ kind: 'oci', oci }, oci.secretRef?.name);
     const { tag: _, semver: __, ...rest } = oci;
     return { ...rest, digest: revision.slice(revision.indexOf('@') + 1) };
   }
 
   async #pinChart(helm: SourceSpecs['helm']): Promise<SourceSpecs['helm']> {
-    const { chart, repo, version } = helm;
+    const { repo, version } = helm;
     const secret = repo.secretRef?.name;
     if (repo.git !== undefined) return { ...helm, repo: { ...repo, git: await this.#pinGit(repo.git, secret) } };
     if (EXACT_VERSION.test(version ?? '')) return helm;
-    const range = { chart, repo, ...(version === undefined ? {} : { version }) };
-    const { revision } = await this.#resolve({ kind: 'helm', helm: range, namespace: this.#options.namespace }, secret);
+    const { revision } = await this.#resolve({ kind: 'helm', helm, namespace: this.#options.namespace }, secret);
     return { ...helm, version: revision.replace(/@.*/, '') };
   }
 
   async #resolve(source: RemoteSource, secret: string | undefined): Promise<SourceVersion> {
     const { fetcher, signal } = this.#options;
-    // The key leaves out the Secret: waves with different credentials must not get different commits.
-    const key = canonicalJson(source);
+    // The query leaves out the Secret: waves with different credentials must not get different versions.
+    const query = versionQueryOf(source);
+    const key = canonicalJson(query);
     const version =
-      this.#versions.get(key) ?? (await fetcher.resolve(source, await this.#credentialsIn(secret), signal));
+      this.#versions.get(key) ?? (await fetcher.resolve(query, await this.#credentialsIn(secret), signal));
     this.#versions.set(key, version);
     return version;
   }

@@ -119,3 +119,16 @@ it('waits for credentials, and never sends a ServiceAccount token', async () => 
   expect(await h.step(30_000)).toEqual(['create a']);
   expect(h.resolved.map(([, credentials]) => credentials)).toEqual([{ username: 'reader' }]);
 });
+
+const secretRef = { name: variable('env') };
+
+it.each([
+  ['an OCI tag', { oci: { url, tag: 'latest', secretRef } }],
+  ['a chart range', { helm: { chart: 'c', version: '1.x', repo: { url, secretRef } } }],
+])('resolves %s once for Releases with different credentials', async (_, source) => {
+  const h = await FleetHarness.create({ waves: WAVES, template: { spec: { source: { git: null, ...source } } } });
+  h.revision = `1.0.0@${digest}`;
+  for (const name of ['a', 'b', 'c']) await h.addSecret({ name });
+  expect(await h.step()).toEqual(['create a']);
+  expect(h.resolved).toHaveLength(1);
+});

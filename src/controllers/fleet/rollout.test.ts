@@ -2,6 +2,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { API_VERSION } from '../../core/api/index.ts';
 import { MINUTE } from '../../core/object/time-units.ts';
 import { ROLLBACK_TO } from '../../core/release/names.ts';
+import { ApiError } from '../../ports/errors.ts';
 import { FleetHarness, GIT, listOf, releasePath, variable, WAVES } from './fleet-harness.fixture.ts';
 
 const CHANGE = { template: { spec: { historyLimit: 5 } } };
@@ -98,6 +99,14 @@ describe('waves', () => {
     await h.report('a', DEGRADED);
     expect(await h.step(MINUTE)).toEqual([]);
     await h.edit('a', { metadata: { annotations: { 'convoy.kumodo.io/fleet-skip': 'true' } } });
+    expect(await h.step()).toEqual(['update b']);
+  });
+
+  it('move past a skipped Release whose update is rejected', async () => {
+    const h = await rolledOut([{ name: 'all', selector: {}, maxParallel: 1 }]);
+    await h.edit('a', { metadata: { annotations: { 'convoy.kumodo.io/fleet-skip': 'true' } } });
+    await h.change(CHANGE);
+    vi.spyOn(h.cluster, 'update').mockRejectedValueOnce(new ApiError('denied by a policy', 403, 'Forbidden'));
     expect(await h.step()).toEqual(['update b']);
   });
 

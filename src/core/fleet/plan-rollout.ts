@@ -76,8 +76,14 @@ function isAwaited({ state, skipped }: Assessed): boolean {
 
 /** Returns the Releases of an open wave to write. The order is fixed, so a stale cache selects the same ones again. */
 function dueIn({ maxParallel = Number.POSITIVE_INFINITY }: Wave, assessed: readonly Assessed[]): readonly Assessed[] {
-  const running = assessed.filter((one) => isAwaited(one) && one.state !== 'Waiting').length;
-  return assessed.filter(({ state }) => state === 'Waiting').slice(0, Math.max(maxParallel - running, 0));
+  let running = assessed.filter((one) => isAwaited(one) && one.state !== 'Waiting').length;
+  const due: Assessed[] = [];
+  for (const one of assessed.filter(({ state }) => state === 'Waiting')) {
+    if (running >= maxParallel) break;
+    due.push(one);
+    if (!one.skipped) running += 1;
+  }
+  return due;
 }
 
 function rowOf({ member, state, message: detail, skipped }: Assessed, wave: Wave, waiting: string): MemberStatus {

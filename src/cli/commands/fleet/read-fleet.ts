@@ -17,10 +17,12 @@ export async function listFleets(
 
 /** Gets a Fleet. Throws FleetNotFound or FleetsNotServed. */
 export async function findFleet(session: ClusterSession, name: string): Promise<KubernetesObject> {
-  const { namespace } = session.connection;
-  const found = (await listFleets(session, namespace)).find((object) => readMetadata(object).name === name);
-  if (found === undefined) throw new ConvoyError('FleetNotFound', { name, namespace });
-  return found;
+  const { cluster, namespace } = session.connection;
+  const found = await ignoreNotFound(cluster.get({ type: FLEETS, namespace, name }, session.call));
+  if (found !== undefined) return found;
+  // A missing CRD is a 404 too.
+  await listFleets(session, namespace);
+  throw new ConvoyError('FleetNotFound', { name, namespace });
 }
 
 /** Parses a Fleet. Throws FleetInvalid. */
