@@ -297,7 +297,7 @@ spec:
                           type: string
                           maxLength: 53
                         values:
-                          description: Helm values. They override those of valueFiles and valuesFrom.
+                          description: Helm values. They override those of valueFiles and valuesFrom, except for a targetPath.
                           type: object
                           x-kubernetes-preserve-unknown-fields: true
                         valueFiles:

@@ -175,7 +175,7 @@ type RenderInput =
       readonly skipCrds?: boolean | undefined;
       /** Overlay for the chart's output. */
       readonly kustomize?: ReleaseSpec['kustomize'];
-      /** Result of merging `valuesFrom` in order, then `values`. Overrides `valueFiles`. */
+      /** Result of merging `valuesFrom` and `values`. Overrides `valueFiles`. */
       readonly values: JsonMap;
       /** Whether any values come from Secrets. Errors then give only the template and line. */
       readonly secretValues: boolean;

@@ -267,6 +267,13 @@ describe.skipIf(helm === undefined)('a chart with secret values', () => {
     ]);
   });
 
+  it('prefers a targetPath to an inline value', async () => {
+    expect(await convoy('diff', release('db', spec({ tag: 'v1', pin: 'changeme' })))).toMatchObject({
+      code: 0,
+      out: '',
+    });
+  });
+
   it('differs from what the operator applied only in the changed value', async () => {
     expect((await convoy(`diff --local ${repository}`, release('db', spec({ tag: 'v2' })))).out).toBe(
       "@@ update v1 ConfigMap default/db-1 @@\n  .data.tag\n-   '***'\n+   v2\n",

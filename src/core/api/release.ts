@@ -102,7 +102,9 @@ const source = object(
           releaseName: optional(
             text('Value of `.Release.Name`. Defaults to the name of the Release.', { maxLength: 53 }),
           ),
-          values: optional(anyMap('Helm values. They override those of valueFiles and valuesFrom.')),
+          values: optional(
+            anyMap('Helm values. They override those of valueFiles and valuesFrom, except for a targetPath.'),
+          ),
           valueFiles: optional(
             list(
               text('Path of a YAML file.', { maxLength: 1024, minLength: 1 }),

@@ -9,9 +9,10 @@ import type { SourceContext } from './source-context.ts';
 
 type ValuesReference = NonNullable<SourceSpecs['helm']['valuesFrom']>[number];
 
-/** Merges `valuesFrom` in order, then `values`. Later fields win; lists are replaced. Throws a SourceError. */
+/** Merges `valuesFrom` in order, then `values`, then sets each `targetPath`, like `helm --set`. Throws a SourceError. */
 export async function chartValues(context: SourceContext, helm: SourceSpecs['helm']): Promise<JsonMap> {
   let values: JsonMap = {};
+  const overrides: { targetPath: string; text: string; where: string }[] = [];
   for (const [index, reference] of (helm.valuesFrom ?? []).entries()) {
     const { kind, name, key, optional, targetPath } = reference;
     const where = `spec.source.helm.valuesFrom[${index}]`;
@@ -21,15 +22,18 @@ export async function chartValues(context: SourceContext, helm: SourceSpecs['hel
       if (optional) continue;
       throw new SourceError(`${kind} ${name} has no key ${key}; fix ${where}`, 'retry');
     }
-    const merged =
-      targetPath === undefined
-        ? mergeValues(values, unencrypted(await parseValues(context, reference, text), where))
-        : setValue(values, targetPath, context.placeholders && kind === 'Secret' ? PLACEHOLDER : text);
+    if (targetPath === undefined)
+      values = mergeValues(values, unencrypted(await parseValues(context, reference, text), where));
+    else overrides.push({ targetPath, text: context.placeholders && kind === 'Secret' ? PLACEHOLDER : text, where });
+  }
+  values = mergeValues(values, unencrypted(helm.values ?? {}, 'spec.source.helm.values'));
+  for (const { targetPath, text, where } of overrides) {
+    const merged = setValue(values, targetPath, text);
     if (merged === undefined)
       throw terminalError(`${where}.targetPath is not valid; write it like auth.password or hosts[0].name`);
     values = merged;
   }
-  return mergeValues(values, unencrypted(helm.values ?? {}, 'spec.source.helm.values'));
+  return values;
 }
 
 async function parseValues(
