@@ -123,6 +123,18 @@ describe('convoy release diff', () => {
     ]);
   });
 
+  it('applies --request-timeout to the target cluster too', async () => {
+    applied({ target: { kubeConfig: { secretRef: { name: 'east' } } } });
+    const timeouts: unknown[] = [];
+    await env.run(['release', 'diff', 'podinfo', '--target-context', 'convoy-sandbox', '--request-timeout', '90s'], {
+      connectCluster: (choice, options) => {
+        timeouts.push(options?.timeout);
+        return connectByKubeconfig(choice);
+      },
+    });
+    expect(timeouts).toEqual([90_000, 90_000]);
+  });
+
   it('requires --target-context for a remote target cluster', async () => {
     applied({ target: { kubeConfig: { secretRef: { name: 'east' } } } });
     const { code, err } = await env.run(['release', 'diff', 'podinfo']);

@@ -8,6 +8,6 @@ export function withPlaceholders(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(withPlaceholders);
   if (isMap(value)) return Object.fromEntries(Object.entries(value).map(([key, one]) => [key, withPlaceholders(one)]));
   if (typeof value === 'boolean') return !value;
-  if (typeof value === 'number' || typeof value === 'bigint') return value === 1 ? 2 : 1;
+  if (typeof value === 'number' || typeof value === 'bigint') return Number(value) === 1 ? 2 : 1;
   return typeof value === 'string' ? PLACEHOLDER : value;
 }

@@ -42,7 +42,10 @@ export async function withTargetCluster<Result>(
       hint: 'select a context for that cluster with --target-context',
     });
   }
-  const connection = await context.connectCluster({ ...configOverrides(flags), context: flags.targetContext });
+  const connection = await context.connectCluster(
+    { ...configOverrides(flags), context: flags.targetContext },
+    session.call,
+  );
   try {
     return await work(connection.cluster);
   } finally {

@@ -1,6 +1,6 @@
 import type { Release } from '../../api/index.ts';
 import { changedPaths } from '../../object/changed-paths.ts';
-import { type JsonMap } from '../../object/fields.ts';
+import type { JsonMap } from '../../object/fields.ts';
 import type { KubernetesObject } from '../../object/kubernetes-object.ts';
 import { readMetadata } from '../../object/metadata.ts';
 import { plural, truncateList } from '../../object/text.ts';
