@@ -73,6 +73,7 @@ it.each([
     'Application argocd/web already becomes Release shop/web',
   ],
   ['argocd', 'sourceType: Helm', 'resources: [{group: argoproj.io, kind: Application}]', 'hand over those instead'],
+  ['argocd', 'type: RollingSync', '$&\n    deletionOrder: Reverse', 'remove it before you delete the ApplicationSet'],
   ['flux', 'name: charts}', 'name: lost}', 'HelmRepository shop/lost was not found'],
   ['flux', '{kind: GitRepository', '{kind: Bucket', 'spec.sourceRef: Bucket has no counterpart'],
   ['flux', '{secretRef: {name: east}}', '{configMapRef: {name: east}}', 'not converted: spec.kubeConfig'],
@@ -80,6 +81,12 @@ it.each([
   const { out, err } = await convert(tool, inputOf(tool).replace(before, after));
   expect(err).toContain(message);
   expect(out + err).not.toContain('hunter2');
+});
+
+it("doesn't take a RollingSync without `automated` for a manual sync", async () => {
+  const input = inputOf('argocd').replace('      syncPolicy: {automated: {prune: true}}\n', '');
+  expect((await convert('argocd', input, 'addons')).err).not.toContain('suspend');
+  expect((await convert('argocd', input.replace('RollingSync', 'AllAtOnce'), 'addons')).err).toContain('suspend');
 });
 
 it('converts a generated Application only if its ApplicationSet is not converted', async () => {

@@ -146,6 +146,7 @@ describe('a Release from Git', () => {
     ['render web --local nowhere', 'nowhere is not a directory', undefined],
     ['render', 'no Release given', undefined],
     ['render', '- has no Release', config('a')],
+    ['render', 'convoy fleet preview -o yaml', { ...config('a'), kind: 'Fleet' }],
     ['render', 'unknown field "spec.suspnd"', release('web', { ...inline(), suspnd: true })],
     ['render', 'source.git.url', release('web', { source: { git: { url: `file://${repository}` } } })],
   ])('rejects `%s`: %s', async (command, message, file) => {

@@ -24,7 +24,8 @@ export function convertApplicationSet(set: Input, options: ApplicationOptions): 
   );
   const policy = spec.at('syncPolicy');
   const cascades = policy.at('preserveResourcesOnDeletion').flag() !== true;
-  const release = convertApplication(template, { ...options, cascades, ...destination });
+  const waves = wavesOf(spec.at('strategy'));
+  const release = convertApplication(template, { ...options, cascades, rollingSync: waves.length > 0, ...destination });
   const { namespace, ...metadata } = release.metadata;
   const { suspend, ...releaseSpec } = release.spec;
   if (suspend === true) template.check('a Fleet cannot create suspended Releases; suspend them after the hand-over');
@@ -42,7 +43,7 @@ export function convertApplicationSet(set: Input, options: ApplicationOptions): 
     spec: {
       generators,
       template: { metadata, spec: releaseSpec },
-      ...compact({ waves: wavesOf(spec.at('strategy')) }),
+      ...compact({ waves }),
     },
   };
 }
@@ -142,6 +143,10 @@ function withTargets(
 }
 
 function wavesOf(strategy: Input): readonly unknown[] {
+  strategy.at('deletionOrder').accept('AllAtOnce');
+  strategy
+    .at('deletionOrder')
+    .drop('remove it before you delete the ApplicationSet, or Argo CD may delete the workloads');
   if (strategy.at('type').accept('AllAtOnce') || !strategy.at('type').accept('RollingSync')) return [];
   return strategy
     .at('rollingSync')

@@ -10,6 +10,8 @@ export interface ApplicationOptions extends SourceOptions {
   readonly cluster?: string;
   /** Whether its ApplicationSet adds the finalizer that deletes the objects. */
   readonly cascades?: boolean;
+  /** Whether its ApplicationSet starts the syncs, even without `automated`. */
+  readonly rollingSync?: boolean;
 }
 
 /** Sync options that describe what convoy always does. */
@@ -37,7 +39,7 @@ export function convertApplication(application: Input, options: ApplicationOptio
   spec.at('project').accept('default');
   spec.at('project').drop("limit the Release with its ServiceAccount's RBAC");
   const automated = spec.at('syncPolicy').at('automated');
-  const isManual = automated.at('enabled').flag() === false || !automated.isSet;
+  const isManual = (automated.at('enabled').flag() === false || !automated.isSet) && !options.rollingSync;
   if (isManual) automated.check('sync is manual, but a Release applies every change unless it is suspended');
   const converted = {
     ...argoSource(spec, options),

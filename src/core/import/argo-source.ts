@@ -123,6 +123,9 @@ function kustomizeOf(kustomize: Input): JsonMap | undefined {
   for (const name of ['commonLabels', 'commonAnnotations', 'components']) {
     kustomize.at(name).drop('move it into the kustomization.yaml');
   }
+  if (kustomize.at('images').isSet) {
+    kustomize.at('images').check('if the kustomization.yaml gives an image a newName, use that as the name here');
+  }
   return compact({
     ...kustomize.pick('namePrefix', 'nameSuffix', 'namespace'),
     images: kustomize.at('images').texts().map(imageOf),

@@ -89,7 +89,8 @@ export function pauseObstacle(
   const name = displayName(ref);
   const set = applicationSetOf(origin);
   if (set !== '') {
-    const hint = `save it, and run \`kubectl delete applicationset ${set} -n ${ref.namespace} --cascade=orphan\``;
+    // With `deletionOrder: Reverse`, Argo CD deletes the Applications itself, whatever the propagation policy.
+    const hint = `save it, remove any spec.strategy.deletionOrder, and run \`kubectl delete applicationset ${set} -n ${ref.namespace} --cascade=orphan\``;
     return { reason: `ApplicationSet ${set} would resume ${name}`, hint };
   }
   const parent = applications.find((one) => revertsChanges(one, origin));

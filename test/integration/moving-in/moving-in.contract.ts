@@ -113,6 +113,23 @@ export function describeMovingIn(site: () => Site, scope: 'argocd' | 'all'): voi
         expect(await user.sh('convoy import hand-back web -n shop')).toContain('2 objects handed back');
       });
 
+      it('refuses to hand back to an Application that is being deleted', async () => {
+        const user = await install(site(), 'deleted', ARGO);
+        const setFinalizers = (...finalizers: string[]) =>
+          user.sh(
+            `kubectl patch application web -n argocd --type merge -p '${JSON.stringify({ metadata: { finalizers } })}'`,
+          );
+        await user.sh(guide('argocd', 'sh')[0]);
+        await setFinalizers('resources-finalizer.argocd.argoproj.io');
+        await user.sh('kubectl delete application web -n argocd --wait=false');
+        const before = await settings(user, ARGO);
+        expect((await user.convoy('import hand-back web -n shop')).err).toContain('would delete the objects');
+        expect(await settings(user, ARGO)).toEqual(before);
+        expect(await user.list('releases')).toMatchObject([{ spec: { suspend: false } }]);
+        await setFinalizers();
+        expect(await user.sh('convoy import hand-back web -n shop')).toContain('apply it again');
+      });
+
       it('from an ApplicationSet waits until that is gone', async () => {
         const user = await install(site(), 'set', ARGO);
         const template = { metadata: { name: '{{ .app }}' }, spec: applicationSpec(user) };
@@ -135,7 +152,7 @@ export function describeMovingIn(site: () => Site, scope: 'argocd' | 'all'): voi
         await user.sh(['convoy install --tenant shop | kubectl apply -f -', ...lines.slice(0, 2)].join('\n'));
         await vi.waitFor(async () => expect(await user.list('releases')).toHaveLength(1), POLL);
         expect((await user.convoy(HAND_OVER)).err).toContain(
-          'ApplicationSet envs would resume Application from-set/web',
+          'ApplicationSet envs would resume Application from-set/web; save it, remove any spec.strategy.deletionOrder',
         );
         await user.sh(lines.slice(2).join('\n'));
         expect(await installed(user)).toEqual(before);
@@ -164,6 +181,7 @@ export function describeMovingIn(site: () => Site, scope: 'argocd' | 'all'): voi
           'would change in .spec.template.spec.containers[0].env (restarts its pods)',
         );
         expect([await installed(user), await settings(user, ARGO)]).toEqual(before);
+        expect(await user.sh('convoy release diff web -n shop --exit-zero')).toContain('would be adopted');
         await user.sh(`convoy ${HAND_OVER} --allow-changes\n${remove}`);
         expect([await user.list('applications'), await variables(user)]).toEqual([[], ['POD', 'SECOND']]);
       });

@@ -1,14 +1,16 @@
 import type { Fleet } from '../../../core/api/index.ts';
 import { plainLine } from '../../../core/errors/index.ts';
 import { FLEET_LABEL } from '../../../core/fleet/member.ts';
+import type { MemberStatus } from '../../../core/fleet/member-state.ts';
 import { byName } from '../../../core/fleet/plan.ts';
 import { asString, fieldAt } from '../../../core/object/fields.ts';
+import type { KubernetesObject } from '../../../core/object/kubernetes-object.ts';
 import type { CommandContext } from '../../command-context.ts';
 import { EXIT } from '../../exit-code.ts';
 import type { ClusterFlags } from '../../options/cluster-flags.ts';
 import { ageOf } from '../../printers/age.ts';
 import { parseValueOutput, printList, printValue } from '../../printers/print-value.ts';
-import { listObjects } from '../release/read-release.ts';
+import { conditionOf, listObjects, parseRelease } from '../release/read-release.ts';
 import { withCluster } from '../with-cluster.ts';
 import { fleetTable, shortHashes } from './fleet-table.ts';
 import { findFleet, listFleets, parseFleet } from './read-fleet.ts';
@@ -57,7 +59,7 @@ export function runStatus(name: string, flags: StatusFlags, context: CommandCont
       const live = byName(await listObjects(session, fleet.metadata.namespace, `${FLEET_LABEL}=${name}`));
       const rows = (fleet.status.releases ?? []).map((row) => {
         const revision = asString(fieldAt(live.get(row.name), 'status', 'lastAttempted', 'revision'));
-        return [row.wave, row.name, row.state, shortHashes(revision), row.message];
+        return [row.wave, row.name, row.state, shortHashes(revision), messageOf(row, live.get(row.name))];
       });
       await io.out(
         `${fleetTable(['WAVE', 'RELEASE', 'STATE', 'REVISION', 'MESSAGE'], rows)}fleet ${name}: ${plainLine(ready.message)}\n`,
@@ -65,6 +67,15 @@ export function runStatus(name: string, flags: StatusFlags, context: CommandCont
     } else await io.out(await printValue(object, format));
     return ready.status === 'True' ? EXIT.ok : EXIT.notHealthy;
   });
+}
+
+/** Returns a row's message, with the unhealthy objects that a running attempt waits for. */
+function messageOf({ state, message }: MemberStatus, live: KubernetesObject | undefined): string | undefined {
+  if (state !== 'Progressing' || live === undefined) return message;
+  const { release } = parseRelease(live);
+  const healthy = conditionOf(release, 'Healthy');
+  const isWaiting = conditionOf(release, 'Ready').status === 'Unknown' && healthy.status === 'False';
+  return isWaiting ? `${message}: ${healthy.message}` : message;
 }
 
 function readyOf({ metadata, status }: Fleet): { readonly status: string; readonly message: string } {

@@ -4,7 +4,9 @@ import { FLEET_LABEL } from '../../../core/fleet/member.ts';
 import { handBackPatch } from '../../../core/import/hand-back.ts';
 import { resumed } from '../../../core/import/origin.ts';
 import { displayName } from '../../../core/object/display-name.ts';
-import { readMetadata } from '../../../core/object/metadata.ts';
+import { refOf } from '../../../core/object/fields.ts';
+import type { KubernetesObject } from '../../../core/object/kubernetes-object.ts';
+import { isTerminating, readMetadata } from '../../../core/object/metadata.ts';
 import { plural } from '../../../core/object/text.ts';
 import { entriesOf } from '../../../core/release/inventory/index.ts';
 import { IMPORTED_FROM, ORPHAN, PRUNE, SKIP_HOOKS } from '../../../core/release/names.ts';
@@ -58,6 +60,8 @@ export function runHandBack(names: readonly string[], flags: HandBackFlags, cont
 async function handBack(session: ClusterSession, target: ClusterSession, moving: MovingRelease): Promise<void> {
   const { io, connection, call } = session;
   const { namespace, name, uid } = moving.release.metadata;
+  // This empty write fails before anything has changed if the origin can't be resumed.
+  await moving.changeOrigin((live) => requireResumable(moving, live));
   await moving.patch({ [ORPHAN]: 'true', [SKIP_HOOKS]: 'true' }, { suspend: true });
   // Once the operator has seen the suspension, it no longer applies objects.
   await moving.waitUntil(() => true);
@@ -74,11 +78,20 @@ async function handBack(session: ClusterSession, target: ClusterSession, moving:
   }
   await io.out(`${plural(count, 'object')} handed back\n`);
   if (moving.origin !== undefined) {
-    const exists = await moving.changeOrigin(resumed);
+    const exists = await moving.changeOrigin((live) => resumed(requireResumable(moving, live)));
     await io.out(`${displayName(moving.origin)} ${exists ? 'resumed' : 'no longer exists; apply it again'}\n`);
   }
   await connection.cluster.delete({ type: RELEASES, namespace, name }, { uid, ...call });
   await io.out(`release ${name} deleted\n`);
+}
+
+/** Returns the origin unless it is terminating: a cascading deletion hangs while it is paused, and would continue. */
+function requireResumable(moving: MovingRelease, origin: KubernetesObject): KubernetesObject {
+  if (!isTerminating(origin)) return origin;
+  throw moving.refusal(
+    `${displayName(refOf(origin))} is being deleted, and would delete the objects`,
+    'remove its finalizers, and run the command again',
+  );
 }
 
 /** Hands back one object, unless an earlier run has. Returns false if it is gone, replaced or another Release's. */

@@ -59,8 +59,12 @@ async function releaseInFile(
     const ref = refOf(object);
     return ref.group === RELEASES.group && ref.kind === 'Release' && ref.name === (name ?? ref.name);
   });
-  if (first === undefined)
-    throwUsageError(`${path} has no Release${name ? ` ${name}` : ''}`, 'for plain manifests, use --local');
+  if (first === undefined) {
+    const hint = objects.some(({ object }) => object['kind'] === 'Fleet')
+      ? 'for a Fleet, pass the output of `convoy fleet preview -o yaml`'
+      : 'for plain manifests, use --local';
+    throwUsageError(`${path} has no Release${name ? ` ${name}` : ''}`, hint);
+  }
   if (others.length > 0)
     throwUsageError(`${path} has ${others.length + 1} Releases`, 'select one by its name and file');
   return first.object;

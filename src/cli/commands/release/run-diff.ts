@@ -3,6 +3,7 @@ import type { Release } from '../../../core/api/index.ts';
 import { ConvoyError, terminalSafe } from '../../../core/errors/index.ts';
 import { asMap, isMap } from '../../../core/object/fields.ts';
 import { diffText, type ObjectDiff } from '../../../core/release/drift/index.ts';
+import { TAKE_OVER } from '../../../core/release/names.ts';
 import type { Cluster } from '../../../ports/cluster.ts';
 import { isAccessDenied, isConflict } from '../../../ports/errors.ts';
 import type { CommandContext } from '../../command-context.ts';
@@ -31,11 +32,16 @@ export async function runDiff(name: string | undefined, flags: DiffFlags, contex
     const invocation = { session, flags, context, errorCode: 'DiffImpossible' } as const;
     const subject = await readSubject(invocation, name);
     const differs =
-      wantsPreview || (subject.release.spec.suspend && flags.applied !== true)
+      wantsPreview || (isHeldBack(subject.release) && flags.applied !== true)
         ? await (await import('./diff-preview.ts')).diffPreview(invocation, subject, format)
         : await diffApplied(invocation, subject.release, format);
     return differs && flags.exitZero !== true ? EXIT.notHealthy : EXIT.ok;
   });
+}
+
+/** Reports whether the Release is suspended or waits for a hand-over. */
+function isHeldBack({ metadata, spec, status }: Release): boolean {
+  return spec.suspend || (TAKE_OVER in metadata.annotations && status.lastAttempted === undefined);
 }
 
 /** Prints the drift from the applied render, and reports whether there is any. */

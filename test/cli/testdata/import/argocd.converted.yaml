@@ -6,6 +6,7 @@
 #   dropped spec.syncPolicy.retry.limit: no counterpart; failed attempts are retried until they succeed, unless remediation is set
 #   check   spec.syncPolicy.retry.backoff.maxDuration: the delay doubles up to 10m
 #   dropped spec.source.kustomize.commonLabels: no counterpart; move it into the kustomization.yaml
+#   check   spec.source.kustomize.images: if the kustomization.yaml gives an image a newName, use that as the name here
 #   check   spec.source.repoURL: add a secretRef to a Secret with identity and known_hosts
 #   check   spec.source.targetRevision: taken for a tag; otherwise correct ref
 #   dropped spec.ignoreDifferences[1].jqPathExpressions[1]: no counterpart; write it as JSON pointers
