@@ -64,6 +64,7 @@ async function moveInAndBack(user: User, tool: FormerTool): Promise<void> {
 
   user.removeVariable('FIRST');
   await user.sh('convoy release sync web -n shop --wait');
+  await user.sh('kubectl rollout status deployment/web -n shop');
   expect(await variables(user)).toEqual(['POD', 'SECOND']);
   const upgraded = await installed(user);
   expect(upgraded).toEqual(expect.arrayContaining(before.filter(({ name, data }) => name === 'install' || data)));
