@@ -15,6 +15,11 @@ test.each([
     'ServiceAccount shop/deployer cannot get configmaps in namespace other; a Release needs get, create, patch and delete',
   ],
   [
+    'a permission that the edit role lacks',
+    `${DEPLOYER} cannot get resource "roles" in API group "rbac.authorization.k8s.io" in the namespace "shop"`,
+    'ServiceAccount shop/deployer cannot get roles.rbac.authorization.k8s.io in namespace shop; a Release needs get, create, patch and delete',
+  ],
+  [
     'a cluster-wide permission',
     `namespaces "a" is forbidden: ${DEPLOYER} cannot patch resource "namespaces" in API group "" at the cluster scope`,
     'ServiceAccount shop/deployer cannot patch namespaces in the cluster; a Release needs get, create, patch and delete',

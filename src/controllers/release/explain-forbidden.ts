@@ -29,6 +29,7 @@ export function explainForbidden(message: string): string {
   const what = group === '' ? resource : `${resource}.${group}`;
   const where = namespace === '' ? 'in the cluster' : `in namespace ${namespace}`;
   const usual = `\`convoy install --tenant ${namespace}\` prints a ServiceAccount with the edit role`;
-  const hint = namespace === account.namespace ? `; ${usual}` : '';
+  // The edit role doesn't cover Roles and RoleBindings.
+  const hint = namespace === account.namespace && group !== 'rbac.authorization.k8s.io' ? `; ${usual}` : '';
   return `${account.title} cannot ${verb} ${what} ${where}; a Release needs get, create, patch and delete${hint}`;
 }

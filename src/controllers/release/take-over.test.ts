@@ -66,6 +66,20 @@ describe('the take-over annotation', () => {
     expect([harness.conditions, live()?.['data']]).toEqual([['Ready=True Succeeded'], { x: '1', ca: '1' }]);
   });
 
+  it.each([
+    ['ssa', 'IfNotPresent'],
+    ['ssa', 'Ignore'],
+    ['reconcile', 'disabled'],
+  ])("Unchanged is blocked by Flux's %s: %s until fields are ignored", async (name, value) => {
+    const key = `kustomize.toolkit.fluxcd.io/${name}`;
+    const exempt = configMap('b', { x: '1' }, { [key]: value });
+    harness.api.create(harness.resource('v1', 'ConfigMap'), 'shop', exempt, { manager: 'kustomize-controller' });
+    await takeOver('Unchanged', [exempt]);
+    expect(harness.readyMessage).toContain(`ConfigMap shop/b would be overwritten despite ${key}`);
+    await takeOver('Unchanged', [exempt], { syncPolicy: { drift: { ignore: [{ name: 'b', paths: ['/data'] }] } } });
+    expect(harness.conditions).toEqual(['Ready=True Succeeded']);
+  });
+
   it('Upgrade applies changes with the upgrade hooks', async () => {
     await takeOver('Upgrade', [configMap('a', { x: '2' })]);
     expect([fieldAt(live(), 'data', 'x'), hooksRun()]).toEqual(['2', ['migrate']]);

@@ -12,6 +12,8 @@ import { bounded, DEFAULT_HEALTH, type Draft, NAMESPACE_NOTE, patchesOf, release
 
 /** Helm's limit. Flux shortens longer names with a hash. */
 const MAX_RELEASE_NAME_LENGTH = 53;
+/** Matches the hash that a Kustomize generator appends to a name. */
+const GENERATED_NAME = /-[24-9bcdfghkmt]{10}$/;
 
 /** Converts a Flux HelmRelease. Throws NotConvertible. */
 export function convertHelmRelease(helmRelease: Input, options: FluxOptions): Draft {
@@ -80,6 +82,13 @@ function skipsCrds(spec: Input): boolean {
 }
 
 function valuesReference(reference: Input): JsonMap | undefined {
+  if (GENERATED_NAME.test(reference.at('name').text() ?? '')) {
+    reference
+      .at('name')
+      .check(
+        "in Git, omit the hash, and add the Release's spec/source/helm/valuesFrom/name to Kustomize's nameReference",
+      );
+  }
   return compact({
     ...reference.pick('kind', 'name', 'targetPath'),
     key: reference.at('valuesKey').text(),

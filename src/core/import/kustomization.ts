@@ -16,10 +16,11 @@ export function convertKustomization(kustomization: Input, options: FluxOptions)
   const spec = kustomization.at('spec');
   const name = kustomization.at('metadata').at('name').requiredText();
   const prune = spec.at('prune').flag() ?? false;
+  if (name === 'flux-system') spec.at('path').check("if it holds Flux itself, don't apply this Release");
   spec.at('postBuild').drop('variables are not substituted, so set their values with patches');
   spec.at('components').drop('move them into the kustomization.yaml');
   spec.at('healthChecks').replace('every applied object is assessed, and no others');
-  if (spec.at('wait').flag() === false)
+  if (spec.at('wait').flag() !== true && !spec.at('healthChecks').isSet)
     spec.at('wait').check('Ready waits for health unless you remove healthAssessment');
   spec.at('deletionPolicy').accept('MirrorPrune', ...(prune ? ['Delete', 'WaitForTermination'] : []));
   const converted = {

@@ -160,6 +160,20 @@ export function describeMovingIn(site: () => Site, scope: 'argocd' | 'all'): voi
         expect((await user.convoy('import hand-back web -n shop')).err).toContain('would recreate it');
       });
 
+      it('checks again after a fix, and starts only one attempt', async () => {
+        const user = await install(site(), 'fixed', ARGO);
+        const rename = (name: string) =>
+          `kubectl patch deployment web -n shop --type json -p '[{"op": "replace", "path": "/spec/template/spec/containers/0/env/1/name", "value": "${name}"}]'`;
+        await expect(user.sh(`${rename('OTHER')}\n${guide('argocd', 'sh')[0]}`)).rejects.toThrow(
+          'release diff --source',
+        );
+        await user.sh(`${rename('FIRST')}\nconvoy ${HAND_OVER}`);
+        expect((await user.list('releases'))[0]?.['status']).toMatchObject({
+          lastAttempted: { attempt: 1, skipHooks: true },
+          lastSyncRequest: expect.stringContaining('Manual'),
+        });
+      });
+
       if (scope !== 'all') return;
 
       it('prints objects that the API server accepts', async () => {

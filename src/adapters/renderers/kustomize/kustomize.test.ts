@@ -71,6 +71,14 @@ describe('a kustomization', () => {
     await check({ ...app, 'kustomization.yaml': text });
   });
 
+  it('is rejected below plain manifests, unless the file holds an API object', async () => {
+    const list = (text: string) => manifestsBelow(sourceOf({ 'sub/kustomization.yaml': text }));
+    for (const text of ['resources: []', 'apiVersion: kustomize.config.k8s.io/v1beta1']) {
+      await expect(list(text)).rejects.toThrow('sub/kustomization.yaml is in a subdirectory of path');
+    }
+    expect(await list('apiVersion: kustomize.toolkit.fluxcd.io/v1')).toEqual(['sub/kustomization.yaml']);
+  });
+
   it('can refer to sibling directories, even in a cycle', async () => {
     await check(
       { 'over/kustomization.yml': 'resources: [../base]', 'base/Kustomization': 'components: [../over]' },

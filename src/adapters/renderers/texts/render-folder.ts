@@ -7,6 +7,9 @@ import type { ParseManifests } from '../../../ports/source-tools.ts';
 import { type NamedText, renderTexts } from './render-texts.ts';
 
 export const MANIFEST = /\.(ya?ml|json)$/;
+const NESTED_KUSTOMIZATION = /\/kustomization\.ya?ml$/;
+/** Matches an API object, such as Flux's Kustomization, as opposed to a file for Kustomize. */
+const API_OBJECT = /^apiVersion:(?!.*kustomize\.config)/m;
 
 async function isFile(path: string): Promise<boolean> {
   return stat(path).then(
@@ -17,6 +20,8 @@ async function isFile(path: string): Promise<boolean> {
 
 /**
  * Returns the sorted relative paths of the manifests under a directory. Skips hidden entries and directory symlinks.
+ *
+ * @throws SourceError if a subdirectory has a kustomization
  */
 export async function manifestsBelow(root: string, below = ''): Promise<string[]> {
   const found: string[] = [];
@@ -26,7 +31,14 @@ export async function manifestsBelow(root: string, below = ''): Promise<string[]
     if (entry.isDirectory()) found.push(...(await manifestsBelow(root, path)));
     else if (MANIFEST.test(entry.name) && (await isFile(join(root, path)))) found.push(path);
   }
-  return below === '' ? found.sort() : found;
+  if (below !== '') return found;
+  for (const path of found.sort()) {
+    if (NESTED_KUSTOMIZATION.test(path) && !API_OBJECT.test(await readFile(join(root, path), 'utf8'))) {
+      const hint = 'correct path, or add a kustomization.yaml there that lists the files and directories to apply';
+      throw new SourceError(`${plainLine(path)} is in a subdirectory of path, so it is not built; ${hint}`, 'terminal');
+    }
+  }
+  return found;
 }
 
 export interface FolderRequest {

@@ -2,8 +2,8 @@ import type { Release } from '../../../core/api/index.ts';
 import { plainLine } from '../../../core/errors/index.ts';
 import { type Origin, paused, pauseObstacle } from '../../../core/import/origin.ts';
 import { displayName } from '../../../core/object/display-name.ts';
-import { TAKE_OVER_BLOCKED, TAKE_OVER_READY } from '../../../core/release/attempt/take-over.ts';
-import { HANDED_OVER, IMPORTED_FROM, TAKE_OVER } from '../../../core/release/names.ts';
+import { TAKE_OVER_BLOCKED, TAKE_OVER_READY, takeOverMode } from '../../../core/release/attempt/take-over.ts';
+import { HANDED_OVER, IMPORTED_FROM, SYNC_REQUESTED, TAKE_OVER } from '../../../core/release/names.ts';
 import type { CommandContext } from '../../command-context.ts';
 import { EXIT } from '../../exit-code.ts';
 import type { ClusterFlags } from '../../options/cluster-flags.ts';
@@ -52,11 +52,22 @@ async function handOver(session: ClusterSession, moving: MovingRelease, allowCha
   const allowed = allowChanges ? [TAKE_OVER_READY, TAKE_OVER_BLOCKED] : [TAKE_OVER_READY];
   const mayStart = (release: Release) =>
     release.status.lastAttempted !== undefined || allowed.includes(conditionOf(release, 'Ready').reason);
+  if (!mayStart(moving.release)) await repeatFailedCheck(session, moving);
   await moving.waitUntil((release) => mayStart(release) || hasResult(release));
   if (!mayStart(moving.release)) return;
   if (moving.origin !== undefined) await pause(session, moving, moving.origin);
   await moving.patch({ [HANDED_OVER]: allowChanges ? 'Upgrade' : 'Unchanged' });
   await moving.waitUntil((release) => hasResult(release) && !allowed.includes(conditionOf(release, 'Ready').reason));
+}
+
+/** Requests a new check, because the cause of a failure may have been fixed. The first attempt consumes the request. */
+async function repeatFailedCheck({ io }: ClusterSession, moving: MovingRelease): Promise<void> {
+  const hasFailed = (release: Release) => conditionOf(release, 'Ready').status === 'False';
+  // In other modes the first attempt may start at any time, and the request would cause a second one, with hooks.
+  if (takeOverMode(moving.release) !== 'Check' || !hasFailed(moving.release)) return;
+  const request = `${new Date(io.now()).toISOString()} Manual`;
+  await moving.patch({ [SYNC_REQUESTED]: request });
+  await moving.waitUntil((release) => !hasFailed(release) || release.status.blockedSyncRequest === request);
 }
 
 /** Reports whether Ready has settled. A dependency that was just handed over may take a moment to become healthy. */

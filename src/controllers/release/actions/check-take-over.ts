@@ -4,12 +4,14 @@ import { withoutFormerFields } from '../../../core/release/attempt/adoption.ts';
 import { failed, syncTimings } from '../../../core/release/attempt/index.ts';
 import {
   changedFields,
+  fluxExemption,
   TAKE_OVER_BLOCKED,
   TAKE_OVER_MODES,
   takeOverContent,
   takeOverMode,
   takeOverReport,
 } from '../../../core/release/attempt/take-over.ts';
+import { ignoredPaths } from '../../../core/release/ignored-paths.ts';
 import { CONTROLLER_MANAGER, type Render, type RenderObject } from '../../../core/release/index.ts';
 import { TAKE_OVER } from '../../../core/release/names.ts';
 import { failureAt } from '../api-errors.ts';
@@ -52,6 +54,10 @@ async function obstacleAt(
   if (prepared.kind === 'busy') return `${name} is being deleted`;
   const { live, object } = prepared;
   if (live === undefined) return `${name} would be created`;
+  const exemption = fluxExemption(live) ?? fluxExemption(object);
+  if (exemption !== undefined && ignoredPaths(context.release.spec.syncPolicy.drift, rendered.ref).length === 0) {
+    return `${name} would be overwritten despite ${exemption}: list its fields in syncPolicy.drift.ignore`;
+  }
   const { cluster } = await context.target();
   const path = pathOfRendered(rendered);
   const options = { fieldManager: CONTROLLER_MANAGER, dryRun: true, signal: context.signal };

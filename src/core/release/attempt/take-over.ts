@@ -37,6 +37,12 @@ export const TRACKING_KEYS: ReadonlySet<string> = new Set([
   'meta.helm.sh/release-namespace',
   'kubectl.kubernetes.io/last-applied-configuration',
 ]);
+/** Labels and annotations, in lower case, with which Flux doesn't update an object. */
+const FLUX_EXEMPTIONS = [
+  ['kustomize.toolkit.fluxcd.io/ssa', 'ifnotpresent'],
+  ['kustomize.toolkit.fluxcd.io/ssa', 'ignore'],
+  ['kustomize.toolkit.fluxcd.io/reconcile', 'disabled'],
+] as const;
 const MAX_LISTED_FIELDS = 3;
 const MAX_LISTED_OBJECTS = 10;
 
@@ -45,6 +51,14 @@ export function takeOverMode({ metadata, status }: Pick<Release, 'metadata' | 's
   return status.lastAttempted === undefined
     ? (metadata.annotations[HANDED_OVER] ?? metadata.annotations[TAKE_OVER])
     : undefined;
+}
+
+/** Returns the label or annotation that keeps Flux from updating an object, if it has one. */
+export function fluxExemption(object: KubernetesObject): string | undefined {
+  const { labels, annotations } = readMetadata(object);
+  return FLUX_EXEMPTIONS.find(([key, value]) =>
+    [labels, annotations].some((map) => map[key]?.toLowerCase() === value),
+  )?.[0];
 }
 
 /** Returns the part of an object that a take-over must not change. */
@@ -71,7 +85,8 @@ export function changedFields(live: KubernetesObject, after: KubernetesObject, s
 /** Returns the report of a check, given one line for each object that can't be taken over unchanged. */
 export function takeOverReport(obstacles: readonly string[], total: number): Report {
   if (obstacles.length > 0) {
-    const hint = 'make the Release match the cluster, or run `convoy import hand-over --allow-changes`';
+    const hint =
+      'make the Release match the cluster (see `convoy release diff --source`), or run `convoy import hand-over --allow-changes`';
     return failed(TAKE_OVER_BLOCKED, `${truncateList(obstacles, MAX_LISTED_OBJECTS).join('; ')}; ${hint}`);
   }
   const message = `${plural(total, 'object')} can be taken over unchanged; run \`convoy import hand-over\``;
