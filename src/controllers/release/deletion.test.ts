@@ -214,9 +214,7 @@ describe('deleting a Release', () => {
   });
 
   it('completes if the Release never had permission to apply anything', async () => {
-    harness.cluster.read = (_, { type }) => {
-      if (type.resource === 'configmaps') throw new ApiError('configmaps "a" is forbidden', 403, 'Forbidden');
-    };
+    harness.forbid('configmaps');
     harness.release(waves);
     await harness.run();
     expect(harness.conditions).toEqual(['Ready=False ApplyFailed']);
@@ -284,9 +282,7 @@ describe('deleting a Release', () => {
   });
 
   it.each(['preDelete', 'postDelete'])('does not wait for a forbidden %s hook if nothing was applied', async (hook) => {
-    harness.cluster.read = (_, { type }) => {
-      if (['configmaps', 'jobs'].includes(type.resource)) throw new ApiError('it is forbidden', 403, 'Forbidden');
-    };
+    harness.forbid('configmaps', 'jobs');
     harness.release([...waves, job('clean-up', { hook })]);
     await harness.run();
     harness.deleteRelease();

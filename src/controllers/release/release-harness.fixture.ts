@@ -13,6 +13,7 @@ import { asMap, asString, field } from '../../core/object/fields.ts';
 import type { KubernetesObject } from '../../core/object/kubernetes-object.ts';
 import type { SyncReason } from '../../core/release/attempt/index.ts';
 import { releaseOfPage } from '../../core/release/inventory/inventory-index.ts';
+import { ApiError } from '../../ports/errors.ts';
 import type { KubernetesEvent } from '../../ports/events.ts';
 import { type Logger, NO_LOG } from '../../ports/logger.ts';
 import { AdaptiveLimiter } from '../../runtime/adaptive-limiter.ts';
@@ -111,6 +112,20 @@ export class ReleaseHarness {
         this.transcript.push(`${verb} ${resource} ${name}`);
       }
     };
+  }
+
+  /** Rejects every read and write of these resources. Returns a function that allows them again. */
+  forbid(...resources: readonly string[]): () => void {
+    const check = (resource: string): void => {
+      if (resources.includes(resource)) throw new ApiError('it is forbidden', 403, 'Forbidden');
+    };
+    const { read, around } = this.cluster;
+    this.cluster.read = (_, { type }) => check(type.resource);
+    this.cluster.around = (effect, moment) => {
+      check(effect.resource);
+      around(effect, moment);
+    };
+    return () => void Object.assign(this.cluster, { read, around });
   }
 
   get services(): Services {

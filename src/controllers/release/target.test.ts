@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { KubeConfigError } from '../../clusters/cluster-access.ts';
 import { RELEASES } from '../../core/api/index.ts';
-import { ApiError, TransportError } from '../../ports/errors.ts';
+import { TransportError } from '../../ports/errors.ts';
 import { configMap, job, ReleaseHarness } from './release-harness.fixture.ts';
 
 const MINUTE = 60_000;
@@ -41,12 +41,6 @@ afterEach(() => {
 async function releaseTo(name: string, objects = [configMap('a')]): Promise<void> {
   home.release(objects, name === '' ? {} : { target: { kubeConfig: { secretRef: { name } } } });
   await home.run();
-}
-
-function forbid({ cluster }: ReleaseHarness, resource: string): void {
-  cluster.read = (_, { type }) => {
-    if (type.resource === resource) throw new ApiError('it is forbidden', 403, 'Forbidden');
-  };
 }
 
 function switchOff({ cluster }: ReleaseHarness): void {
@@ -91,7 +85,7 @@ describe('changing spec.target.kubeConfig', () => {
   });
 
   it('is accepted as long as nothing was applied', async () => {
-    forbid(east, 'configmaps');
+    east.forbid('configmaps');
     await releaseTo('east');
     await releaseTo('west');
     await runAfter(MINUTE);
@@ -99,7 +93,7 @@ describe('changing spec.target.kubeConfig', () => {
   });
 
   it('recognizes the cluster by the applied objects if kube-system is forbidden', async () => {
-    forbid(east, 'namespaces');
+    east.forbid('namespaces');
     west.create({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a', namespace: 'shop' } });
     await releaseTo('east');
     await releaseTo('west');
@@ -136,7 +130,7 @@ describe('changing spec.target.kubeConfig', () => {
   });
 
   it('makes a deletion wait for the new Secret if the recorded one is gone', async () => {
-    forbid(east, 'namespaces');
+    east.forbid('namespaces');
     await releaseTo('east');
     home.release([configMap('a')], { target: { kubeConfig: { secretRef: { name: 'east-2' } } } });
     delete secrets['east'];
@@ -180,7 +174,7 @@ it('a Secret that now leads to another cluster is used neither to apply nor to d
 it('a Secret that now leads to another cluster is refused even if it cannot read kube-system', async () => {
   await releaseTo('east');
   secrets['east'] = west;
-  forbid(west, 'namespaces');
+  west.forbid('namespaces');
   await releaseTo('east', [configMap('b')]);
   expect([home.conditions, west.writes]).toEqual([REFUSED, []]);
 });
@@ -222,10 +216,11 @@ describe('deleting a Release whose cluster is unreachable', () => {
 
   it('starts to wait anew after the cluster has responded', async () => {
     await home.run();
-    forbid(east, 'configmaps');
+    const allow = east.forbid('configmaps');
     await runAfter(59 * MINUTE);
     switchOff(east);
     await runAfter(2 * MINUTE);
+    allow();
     east.cluster.read = () => {};
     await runAfter(90 * MINUTE);
     expect([home.stored, east.find('v1', 'ConfigMap', 'a')]).toEqual([undefined, undefined]);
