@@ -91,6 +91,19 @@ describe('an existing object', () => {
     expect(harness.readyMessage).toContain('v1 ConfigMap shop/a belongs to the Release home-1/shop/other');
   });
 
+  it('that another Release creates between the read and the apply of an upgrade is a conflict', async () => {
+    harness.release([configMap('a')]);
+    await harness.run();
+    harness.cluster.around = ({ name }, moment) => {
+      if (name !== 'b' || moment !== 'before' || harness.find('v1', 'ConfigMap', 'b') !== undefined) return;
+      harness.create(live('b', { annotations: { [ID]: 'home-1/shop/other' } }, { x: 'theirs' }));
+    };
+    harness.release([configMap('a'), configMap('b', { x: 'ours' })]);
+    await harness.run();
+    expect(harness.find('v1', 'ConfigMap', 'b')?.['data']).toEqual({ x: 'theirs' });
+    expect(harness.conditions).toEqual(['Ready=False Conflict']);
+  });
+
   it('of another Release is adopted with the adopt annotation', async () => {
     harness.create(live('a', { annotations: { [ID]: 'home-1/shop/other' } }));
     harness.release([configMap('a', {}, { adopt: 'true' })]);

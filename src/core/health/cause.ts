@@ -236,6 +236,9 @@ export function wantsCause({ state, reason }: Verdict): boolean {
 
 /** Reports whether a message already contains the text after the colon of a cause (`FailedScheduling: 0/3 …`). */
 export function containsCause(message: string, cause: string): boolean {
-  const detail = cause.slice(cause.indexOf(': ') + 1).trim();
+  const detail = cause
+    .slice(cause.indexOf(': ') + 1)
+    .replace(/…$/, '')
+    .trim();
   return detail !== '' && message.includes(detail);
 }

@@ -26,6 +26,7 @@ import { pathOfRendered } from '../paths.ts';
 import type { ReconcileContext } from '../reconcile-context.ts';
 import { type StepResult, wait } from '../step-result.ts';
 import { recordBaseline } from './baselines.ts';
+import { onlyIfAbsent } from './create-object.ts';
 import { isAutoscaled } from './is-autoscaled.ts';
 
 /** Retry delay (ms) after a conflict with a concurrent writer. */
@@ -97,7 +98,13 @@ export async function applyObject(
     if (live !== undefined && !(await takeOver(context, rendered, object, live))) {
       return wait(CONFLICT_RETRY_DELAY);
     }
-    const response = await apply(context, rendered, object, false);
+    // Another Release may have created the object since it was read.
+    const response = await apply(
+      context,
+      rendered,
+      live === undefined ? onlyIfAbsent(rendered, object) : object,
+      false,
+    );
     // The desired replicas change when the autoscaler is deleted, which no baseline would show.
     if (!autoscaled) recordBaseline(context, rendered, response);
     return { kind: 'applied', object: response };

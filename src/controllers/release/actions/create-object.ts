@@ -23,6 +23,12 @@ const BUILT_IN_GROUPS = new Set([
   'rbac.authorization.k8s.io',
 ]);
 
+/** Returns a built-in object with the precondition that it doesn't exist, and any other object as it is. */
+export function onlyIfAbsent({ ref }: RenderObject, object: KubernetesObject): KubernetesObject {
+  if (!BUILT_IN_GROUPS.has(ref.group)) return object;
+  return { ...object, metadata: { ...asMap(object['metadata']), resourceVersion: ONLY_IF_ABSENT } };
+}
+
 /**
  * Creates an object in one request, without reading it first. Returns undefined if it exists, is rejected or isn't
  * built in; `prepare` and `applyObject` handle all these cases.
@@ -32,8 +38,7 @@ export async function tryCreate(
   rendered: RenderObject,
 ): Promise<KubernetesObject | undefined> {
   if (!BUILT_IN_GROUPS.has(rendered.ref.group)) return undefined;
-  const owned = withOwner(rendered.object, context.owner);
-  const object = { ...owned, metadata: { ...asMap(owned['metadata']), resourceVersion: ONLY_IF_ABSENT } };
+  const object = onlyIfAbsent(rendered, withOwner(rendered.object, context.owner));
   try {
     const created = await context.apply(pathOfRendered(rendered), object);
     recordBaseline(context, rendered, created);

@@ -8,6 +8,7 @@ import { ruleSet, widget, widgetRule, widgetRules } from '../../health/widget-ru
 import type { ReadResult } from '../../object/read-result.ts';
 import { deadlineOf, entryDeadline, needsRead, subjectOf } from './assessment-inputs.ts';
 import { decideHealth, type HealthInput } from './decide-health.ts';
+import { BRIEF_PHASE, deferralOf } from './deferral.ts';
 import { healthEvent } from './health-event.ts';
 import { healthyStatus } from './healthy-status.ts';
 import { observedFields, withFields } from './observed-fields.ts';
@@ -318,5 +319,19 @@ describe('any history of an object', () => {
         }
       }),
     );
+  });
+});
+
+describe('Pending at the start of an attempt', () => {
+  it.each([
+    ['Progressing', 'False', 0],
+    ['Degraded', 'False', 0],
+    ['Healthy', 'True', 0],
+    ['Pending', 'Unknown', BRIEF_PHASE],
+  ] as const)('replaces %s (%s) after %i ms', (reason, status, ms) => {
+    const conditions = [{ type: 'Healthy', status, reason, message: '', lastTransitionTime: '2026-01-01T10:00:00Z' }];
+    const input = { release: release({}, { conditions }), entries: [entry('a', { renderRef: OLDER })] };
+    const started = Date.parse(input.release.status.lastAttempted?.time ?? '');
+    expect(deferralOf(input, decide(input), started).ms).toBe(ms);
   });
 });

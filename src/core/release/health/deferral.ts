@@ -21,7 +21,7 @@ const NO_DEFERRAL: Deferral = { ms: 0, entries: false };
 
 /**
  * Defers a decision that only reports the progress of a rollout, for the first BRIEF_PHASE ms of a phase. A change
- * to or from a failure or a success is never deferred.
+ * to or from a failure or a success is never deferred, nor is the withdrawal of the previous render's health.
  */
 export function deferralOf(
   { release, entries }: Pick<HealthInput, 'release' | 'entries'>,
@@ -29,8 +29,8 @@ export function deferralOf(
   now: number,
 ): Deferral {
   const { lastAttempted, conditions = [] } = release.status;
-  const reasons = [healthyOf(release)?.reason ?? 'Pending', condition.reason];
-  const isProgress = reasons.every((reason) => reason === 'Pending' || reason === 'Progressing');
+  const [from, to] = [healthyOf(release)?.reason ?? 'Pending', condition.reason];
+  const isProgress = (to === 'Pending' || to === 'Progressing') && (from === 'Pending' || from === to);
   if (lastAttempted?.outcome !== undefined || !isProgress) return NO_DEFERRAL;
   const applies =
     condition.reason === 'Progressing' ? entries.map(({ appliedAt }) => appliedAt) : [lastAttempted?.time];
