@@ -5,6 +5,9 @@ export type AliasExpansion =
   | { readonly written: number; readonly expanded: number }
   | { readonly circle: string; readonly position: number };
 
+/** A scalar counts as one more node for each this many characters, because serializing copies it for every alias. */
+const CHARS_PER_NODE = 32;
+
 interface OpenNode {
   readonly anchor: string | undefined;
   size: number;
@@ -36,10 +39,11 @@ export function measureAliases(source: string, events: readonly Event[]): AliasE
         open.push({ anchor: nameOf(event), size: 1 });
         break;
       case EVENT_ID.SCALAR: {
-        written += 1;
+        const size = 1 + Math.floor((event.valueEnd - event.valueStart) / CHARS_PER_NODE);
+        written += size;
         const anchor = nameOf(event);
-        if (anchor !== undefined) sizes.set(anchor, 1);
-        add(1);
+        if (anchor !== undefined) sizes.set(anchor, size);
+        add(size);
         break;
       }
       case EVENT_ID.ALIAS: {

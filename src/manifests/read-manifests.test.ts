@@ -263,6 +263,16 @@ describe('invalid input gets a one-line error with location and hint', () => {
       '{"apiVersion":"v1", "a\\\\":1, "kind":"Pod",\n"kind":"Service"}',
       'f.yaml: document 1, line 2: duplicate key "kind"; ',
     ],
+    [
+      'a small alias bomb',
+      bomb.split('\n').slice(0, 5).join('\n'),
+      'f.yaml: document 1, line 2: aliases (*name) expand ',
+    ],
+    [
+      'many aliases of a long string',
+      `a: &a ${'x'.repeat(8000)}\nb: [${'*a,'.repeat(2000)}]`,
+      'f.yaml: document 1, line 2: aliases (*name) expand ',
+    ],
     ['an alias bomb', `kind: A\n${bomb}`, 'f.yaml: document 1, line 3: aliases (*name) expand '],
     [
       'a circular alias',

@@ -14,6 +14,8 @@ import { KUBERNETES_SCHEMA, NOT_FINITE, NotFiniteError } from './yaml-schema.ts'
  */
 const ALIAS_FACTOR = 10;
 const ALIAS_FLOOR = 100_000;
+/** Keeps many tiny documents from each using up ALIAS_FLOOR. */
+const MAX_ALIAS_FACTOR = 100;
 
 /** Lower than the file size limit, because the parser needs about 30 bytes of memory per input byte. */
 const MAX_DOCUMENT_LENGTH = 40_000_000;
@@ -40,7 +42,7 @@ function checkAliasExpansion(text: string, events: readonly Event[]): void {
     const line = countLines(text, 0, expansion.position);
     throw new YamlProblemError({ code: 'YamlAliasCircle', values: { name: expansion.circle }, line });
   }
-  const limit = expansion.written * ALIAS_FACTOR + ALIAS_FLOOR;
+  const limit = Math.min(expansion.written * ALIAS_FACTOR + ALIAS_FLOOR, expansion.written * MAX_ALIAS_FACTOR);
   if (expansion.expanded > limit) {
     const firstAlias = events.find((event) => event.type === EVENT_ID.ALIAS);
     const line = countLines(text, 0, firstAlias?.type === EVENT_ID.ALIAS ? firstAlias.anchorStart : 0);

@@ -77,6 +77,15 @@ describe('Helm and SOPS', () => {
     expect(internal.requests).toEqual([]);
   });
 
+  it("doesn't apply the encrypted values of a subchart", async () => {
+    const source = chart('sops-subchart', {
+      'charts/db/Chart.yaml': CHART.replace('shop', 'db'),
+      'charts/db/values.yaml': sopsFile('values.yaml'),
+      'charts/db/templates/a.yaml': `${CONFIG_MAP}data: {a: "{{ .Values.auth.password }}"}`,
+    });
+    await expectReleaseError(convoy, 'sops-subchart', { ...source, ...keyIn('right-key') }, 'still encrypted');
+  });
+
   it('keeps decrypted values and keys out of the status, Events and log', async () => {
     const files = { 'templates/a.yaml': '{{ fail .Values.auth.password }}', 'a.yaml': sopsFile('values.yaml') };
     const failing = { ...chart('sops-fail', files, { valueFiles: ['a.yaml'] }), ...keyIn('right-key') };

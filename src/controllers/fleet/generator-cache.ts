@@ -9,11 +9,14 @@ import { FETCH_REQUESTED } from '../../core/release/names.ts';
 import type { Clock } from '../../ports/clock.ts';
 import { mapInSlices } from '../../runtime/in-slices.ts';
 import type { ObjectReader } from '../../runtime/indexer.ts';
+import { splitKey } from '../../runtime/object-key.ts';
 import type { FleetSourcesOptions } from './fleet-sources.ts';
 import { generate } from './generate.ts';
 
 /** Delay (ms) before a failed generator or a rejected write is retried. */
 export const RETRY_DELAY = 30 * SECOND;
+/** Size limit (characters) of the cached Releases of a namespace. A Fleet can generate a thousand times its own size. */
+const MAX_NAMESPACE_SIZE = 16_000_000;
 
 export interface GeneratorCacheOptions extends Pick<FleetSourcesOptions, 'cluster' | 'fetcher'> {
   readonly clock: Clock;
@@ -25,6 +28,7 @@ interface CachedResult {
   /** Identifies the inputs that are in the cluster. */
   readonly inputs: string;
   readonly result: Generated | FleetError;
+  readonly size: number;
   /** Time (Unix ms) at which repositories are checked again. */
   readonly expiresAt: number;
 }
@@ -61,14 +65,22 @@ export class GeneratorCache {
     const next = {
       inputs,
       result,
+      size: result instanceof FleetError ? 0 : result.members.reduce((sum, { size }) => sum + size, 0),
       expiresAt: clock.now() + (result instanceof FleetError ? Math.min(interval, RETRY_DELAY) : interval),
     };
-    this.#results.set(key, next);
+    this.#results.delete(key);
+    if (this.#sizeOf(namespace) + next.size <= MAX_NAMESPACE_SIZE) this.#results.set(key, next);
     return next;
   }
 
   delete(key: string): void {
     this.#results.delete(key);
+  }
+
+  #sizeOf(namespace: string): number {
+    let total = 0;
+    for (const [key, { size }] of this.#results) if (splitKey(key).namespace === namespace) total += size;
+    return total;
   }
 
   async #selectedSecrets({ metadata, spec }: Fleet): Promise<readonly ResourceMetadata[]> {

@@ -45,6 +45,15 @@ describe('a chart with Secret values', () => {
     expect(shown()).not.toContain('hunter2');
   });
 
+  it('keeps the cause of a failure out of the log', async () => {
+    harness.renderer.chart = () => [configMap('a')];
+    harness.verdicts = { a: { state: 'Degraded', reason: 'Failed', message: 'no PriorityClass hunter2' } };
+    harness.releaseOf({ source: { helm: { ...chart, valuesFrom } }, healthAssessment: {} });
+    await harness.settle();
+    expect(harness.logged.at(-1)).toMatchObject({ message: 'attempt failed', reason: 'WaveDegraded' });
+    expect(JSON.stringify(harness.logged)).not.toContain('hunter2');
+  });
+
   it('redacts API server messages, even after a restart', async () => {
     harness.renderer.chart = () => [refused];
     harness.releaseOf({ source: { helm: { ...chart, valuesFrom } } });

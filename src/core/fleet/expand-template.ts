@@ -12,6 +12,8 @@ type Template = FleetSpec['template'];
 export interface ExpandedRelease extends Template {
   /** Index in `spec.waves`, or its length for the final wave. */
   readonly wave: number;
+  /** Approximate size (characters). */
+  readonly size: number;
 }
 
 /** Maximum size (characters) of all Releases of a Fleet, which the operator keeps in memory. */
@@ -45,7 +47,7 @@ export function* expandTemplate(spec: FleetSpec, elements: readonly Element[]): 
     if (size > MAX_TOTAL_SIZE)
       throw new FleetError('the Releases are too large in total; move manifests and values to a repository');
     const wave = waves.findIndex((matches) => matches(labels));
-    releases.push({ ...release, wave: wave < 0 ? waves.length : wave });
+    releases.push({ ...release, wave: wave < 0 ? waves.length : wave, size: substitution.size });
     yield;
   }
   return releases.sort((a, b) => a.wave - b.wave || (a.metadata.name < b.metadata.name ? -1 : 1));

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { IMPORTED_FROM } from '../release/names.ts';
-import { originOf, paused, pauseObstacle, resumed } from './origin.ts';
+import { HAND_OVER_TO, IMPORTED_FROM } from '../release/names.ts';
+import { isReplaceableFrom, originOf, paused, pauseObstacle, resumed } from './origin.ts';
 
 const ref = { kind: 'Application', namespace: 'argocd', name: 'web' };
 const finalizers = [
@@ -18,6 +18,17 @@ const parent = (automated: unknown) => ({
   metadata: { name: 'root', uid: '2' },
   spec: { syncPolicy: { automated } },
   status: { resources: [ref] },
+});
+
+it.each([
+  [{}, false],
+  [{ spec: { destination: { namespace: 'other' } } }, false],
+  [{ spec: { destination: { namespace: 'shop' } } }, true],
+  [{ spec: { targetNamespace: 'shop' } }, true],
+  [{ metadata: { namespace: 'shop' } }, true],
+  [{ metadata: { annotations: { [HAND_OVER_TO]: 'shop' } } }, true],
+])('a Release in shop may replace an origin with %j: %s', (fields, expected) => {
+  expect(isReplaceableFrom({ ...application, ...fields }, 'shop')).toBe(expected);
 });
 
 it("pauses an Application without removing others' finalizers, and restores it even if paused twice", () => {

@@ -2,7 +2,7 @@ import { displayName } from '../object/display-name.ts';
 import { asList, asMap, asString, field, fieldAt, type JsonMap, parseJsonMap, refOf } from '../object/fields.ts';
 import type { KubernetesObject } from '../object/kubernetes-object.ts';
 import { isTerminating, readMetadata } from '../object/metadata.ts';
-import { IMPORTED_FROM, PAUSED_SETTINGS } from '../release/names.ts';
+import { HAND_OVER_TO, IMPORTED_FROM, PAUSED_SETTINGS } from '../release/names.ts';
 
 export const ARGO_GROUP = 'argoproj.io';
 export const KUSTOMIZE_GROUP = 'kustomize.toolkit.fluxcd.io';
@@ -25,6 +25,13 @@ export function originOf(annotations: Readonly<Record<string, string>>): Origin 
   const [, kind = '', namespace = '', name = ''] = /^(\w+)\/([a-z0-9-]+)\/([a-z0-9][a-z0-9.-]*)$/.exec(text) ?? [];
   const group = asString(field(GROUPS, kind));
   return group === '' ? 'invalid' : { group, kind, namespace, name };
+}
+
+/** Reports whether a Release in `namespace` may replace the origin. A tenant can name any object as its origin. */
+export function isReplaceableFrom(origin: KubernetesObject, namespace: string): boolean {
+  const metadata = readMetadata(origin);
+  const target = fieldAt(origin, 'spec', 'destination', 'namespace') ?? fieldAt(origin, 'spec', 'targetNamespace');
+  return [metadata.namespace, target, metadata.annotations[HAND_OVER_TO]].includes(namespace);
 }
 
 /** Returns the origin with settings under which its controller neither applies nor deletes objects. */

@@ -50,6 +50,8 @@ export const HANDED_OVER = `${PREFIX}handed-over`;
 export const IMPORTED_FROM = `${PREFIX}imported-from`;
 /** Annotation of that object: the settings that the hand-over has replaced, as JSON. */
 export const PAUSED_SETTINGS = `${PREFIX}paused-settings`;
+/** Annotation of that object: another namespace whose Releases may replace it. */
+export const HAND_OVER_TO = `${PREFIX}hand-over-to`;
 
 // Annotations and type of the Secrets that store renders.
 export const RENDER_SECRET_TYPE = `${PREFIX}render`;

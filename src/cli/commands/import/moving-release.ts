@@ -1,11 +1,11 @@
 import { RELEASES, type Release } from '../../../core/api/index.ts';
 import { ConvoyError } from '../../../core/errors/index.ts';
-import { type Origin, originOf } from '../../../core/import/origin.ts';
+import { isReplaceableFrom, type Origin, originOf } from '../../../core/import/origin.ts';
 import { asMap, type JsonMap } from '../../../core/object/fields.ts';
 import type { KubernetesObject } from '../../../core/object/kubernetes-object.ts';
 import { mergePatchBetween } from '../../../core/object/merge-patch.ts';
 import { readMetadata } from '../../../core/object/metadata.ts';
-import { IMPORTED_FROM } from '../../../core/release/names.ts';
+import { HAND_OVER_TO, IMPORTED_FROM } from '../../../core/release/names.ts';
 import { ignoreNotFound, isConflict } from '../../../ports/errors.ts';
 import { ResettableTimer } from '../../live/change-signal.ts';
 import type { WaitLimit } from '../../options/time.ts';
@@ -98,6 +98,13 @@ export class MovingRelease {
     return retryOnConflict(async () => {
       const live = await ignoreNotFound(cluster.get(path, call));
       if (live === undefined) return false;
+      const own = this.release.metadata.namespace;
+      if (!isReplaceableFrom(live, own)) {
+        throw this.refusal(
+          `${kind} ${namespace}/${name} neither is in namespace ${own} nor deploys to it`,
+          `correct ${IMPORTED_FROM}, or annotate the ${kind} with ${HAND_OVER_TO}=${own}`,
+        );
+      }
       const patch = mergePatchBetween(live, change(live));
       const metadata = { ...asMap(patch['metadata']), resourceVersion: readMetadata(live).resourceVersion };
       await cluster.patch(path, 'merge', { ...patch, metadata }, { fieldManager: CLI_MANAGER, ...call });

@@ -51,7 +51,9 @@ function succeeded({ release, pages, now, services }: ReconcileContext): StatusC
 
 export async function failAttempt(context: ReconcileContext, failure: AttemptFailure): Promise<StepResult> {
   await context.writeStatus(attemptFailed(context.release, failure, context.now));
-  logAttempt(context, 'attempt failed', { reason: failure.outcome, cause: failure.message });
+  // Health messages and hook causes can quote a value, and the log has readers outside the namespace.
+  const cause = context.secretValues ? 'hidden because it may contain Secret values; see the status' : failure.message;
+  logAttempt(context, 'attempt failed', { reason: failure.outcome, cause });
   context.recordEvent('Warning', failure.outcome, 'Apply', failure.message);
   return AGAIN;
 }

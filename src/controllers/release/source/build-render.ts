@@ -6,7 +6,7 @@ import { problemText, type Render, type RenderProblem, renderOf } from '../../..
 import { entriesOf } from '../../../core/release/inventory/index.ts';
 import { isStillEncrypted } from '../../../core/source/encrypted.ts';
 import { type RenderRequest, SourceError } from '../../../ports/renderer.ts';
-import { inSlices } from '../../../runtime/in-slices.ts';
+import { inSlices, mapInSlices } from '../../../runtime/in-slices.ts';
 import { kindLookup } from '../kind-lookup.ts';
 import { type Documents, renderWithLookups } from './secret-lookups.ts';
 import { holdsSecretValues, type SourceContent } from './source-content.ts';
@@ -43,7 +43,7 @@ async function renderContent(
     const limit = `a Release holds at most ${ENTRIES_PER_RELEASE}; split it into several Releases`;
     throw new SourceError(`${content.revision} renders ${documents.length} objects; ${limit}`, 'terminal');
   }
-  const encrypted = documents.find(({ object }) => isStillEncrypted(object));
+  const [encrypted] = (await mapInSlices(documents, (one) => (isStillEncrypted(one.object) ? [one] : []))).flat();
   if (encrypted !== undefined) {
     const hint = 'keep it in a manifest or value file exactly as `sops` wrote it, and set spec.decryption';
     throw new SourceError(
