@@ -66,8 +66,6 @@ async function moveInAndBack(user: User, tool: FormerTool): Promise<void> {
   await user.sh('convoy release sync web -n shop --wait');
   await user.sh('kubectl rollout status deployment/web -n shop');
   expect(await variables(user)).toEqual(['POD', 'SECOND']);
-  // The old ReplicaSet may still be scaling down.
-  await user.sh('kubectl rollout status deployment web -n shop');
   const upgraded = await installed(user);
   expect(upgraded).toEqual(expect.arrayContaining(before.filter(({ name, data }) => name === 'install' || data)));
 
