@@ -14,12 +14,13 @@ import { DONE, type Reconciler, type Result, TerminalError } from '../../runtime
 import type { ObjectReader } from '../../runtime/indexer.ts';
 import { metadataOf, splitKey } from '../../runtime/object-key.ts';
 import type { Ownership } from '../../runtime/ownership.ts';
+import { confirmPlan, gatesOf } from './confirm-plan.ts';
 import { planFleet } from './generate.ts';
 import { GeneratorCache, type GeneratorCacheOptions, RETRY_DELAY } from './generator-cache.ts';
 import { FIELD_MANAGER, isRejection, writeRelease } from './write-release.ts';
 
 export interface FleetReconcilerOptions extends GeneratorCacheOptions {
-  readonly cluster: Pick<Cluster, 'get' | 'create' | 'update' | 'apply' | 'delete'>;
+  readonly cluster: Pick<Cluster, 'get' | 'list' | 'create' | 'update' | 'apply' | 'delete'>;
   readonly fleets: ObjectReader;
   readonly releases: ObjectReader;
   readonly events: EventRecorder;
@@ -41,11 +42,15 @@ interface Change {
 
 /** The result of a reconcile whose inputs were out of date. */
 const STALE: Result = { kind: 'after', ms: SECOND };
+/** Time (ms) that the observer gets to update Healthy conditions from before a restart or a failover. */
+const REASSESSMENT_DELAY = 30 * SECOND;
 
 /** Creates, updates and deletes the Releases of Fleets. Keys are `namespace/name`. */
 export class FleetReconciler implements Reconciler<string> {
   readonly #options: FleetReconcilerOptions;
   readonly #generated: GeneratorCache;
+  /** Time (Unix ms) from which the waves of each Fleet may advance. */
+  readonly #resumeAt = new Map<string, number>();
 
   constructor(options: FleetReconcilerOptions) {
     this.#options = options;
@@ -61,6 +66,11 @@ export class FleetReconciler implements Reconciler<string> {
     }
     const read = readFleet(object);
     if ('problem' in read) throw new TerminalError(read.problem);
+    if (!this.#resumeAt.has(key)) {
+      const { spec, status } = read.value;
+      const isResumed = spec.waves !== undefined && status.releases !== undefined;
+      this.#resumeAt.set(key, isResumed ? this.#options.clock.now() + REASSESSMENT_DELAY : 0);
+    }
     try {
       return await this.#rollOut(key, { fleet: read.value, signal, log });
     } catch (error) {
@@ -71,6 +81,7 @@ export class FleetReconciler implements Reconciler<string> {
 
   drop(key: string): void {
     this.#generated.delete(key);
+    this.#resumeAt.delete(key);
   }
 
   async #rollOut(key: string, context: FleetContext): Promise<Result> {
@@ -88,6 +99,8 @@ export class FleetReconciler implements Reconciler<string> {
     }
     const live = byName(releases.inNamespace(fleet.metadata.namespace));
     const plan = await planFleet(fleet, result, live, clock.now());
+    const postponed = await this.#postpone(key, context, plan, live);
+    if (postponed !== undefined) return postponed;
     const rejections = new Map<string, string>();
     for (const change of this.#changes(context, plan, live)) {
       try {
@@ -103,6 +116,20 @@ export class FleetReconciler implements Reconciler<string> {
       plannedStatus(fleet, plan, rejections, clock.now()),
       Math.min(plan.until, expiresAt, retryAt),
     );
+  }
+
+  /** Returns a requeue if the plan has changes that may be based on outdated health or an outdated Fleet. */
+  async #postpone(
+    key: string,
+    { fleet, signal }: FleetContext,
+    plan: FleetPlan,
+    live: LiveReleases,
+  ): Promise<Result | undefined> {
+    const { clock, cluster } = this.#options;
+    if (plan.writes.length === 0 && plan.deletions.length === 0) return undefined;
+    const ms = (this.#resumeAt.get(key) ?? 0) - clock.now();
+    if (ms > 0 && gatesOf(fleet, plan).length > 0) return { kind: 'after', ms };
+    return (await confirmPlan(cluster, { fleet, plan, live }, signal)) ? undefined : STALE;
   }
 
   *#changes({ fleet, signal }: FleetContext, plan: FleetPlan, live: LiveReleases): Generator<Change> {

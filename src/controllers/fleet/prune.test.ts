@@ -46,6 +46,16 @@ it('keeps a suspended Release, even if the cache lags', async () => {
   expect([await h.reconcile(), await h.step()]).toEqual([[], []]);
 });
 
+it('keeps a Release that is generated again, even if the cache lags', async () => {
+  const h = await pruning();
+  await h.change({ generators });
+  await h.step();
+  await h.syncCaches();
+  await h.change(listOf('a', 'b', 'c'));
+  await h.clock.advance(HOUR);
+  expect(await h.reconcile()).toEqual([]);
+});
+
 it('keeps a copy that someone made of a Release', async () => {
   const h = await pruning();
   const original = await h.cluster.get(releasePath('a'));

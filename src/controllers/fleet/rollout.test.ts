@@ -3,7 +3,7 @@ import { API_VERSION } from '../../core/api/index.ts';
 import { MINUTE } from '../../core/object/time-units.ts';
 import { ROLLBACK_TO } from '../../core/release/names.ts';
 import { ApiError } from '../../ports/errors.ts';
-import { FleetHarness, GIT, listOf, releasePath, variable, WAVES } from './fleet-harness.fixture.ts';
+import { FLEET, FleetHarness, GIT, listOf, releasePath, variable, WAVES } from './fleet-harness.fixture.ts';
 
 const CHANGE = { template: { spec: { historyLimit: 5 } } };
 const DEGRADED = { Healthy: { status: 'False', reason: 'Degraded', message: 'web crashes' } };
@@ -127,6 +127,38 @@ describe('waves', () => {
     h.onResolve = () => h.change({ suspend: true }).then(() => h.syncCaches());
     expect([await h.step(), await h.step()]).toEqual([[], []]);
     expect(await h.ready()).toMatch(/^Suspended/);
+  });
+});
+
+describe('the end of a soak', () => {
+  async function soaking(): Promise<FleetHarness> {
+    const h = await rolledOut();
+    await h.change(CHANGE);
+    await h.step();
+    await h.report('a');
+    await h.step();
+    await h.syncCaches();
+    return h;
+  }
+
+  it.each<[string, (h: FleetHarness) => Promise<unknown>]>([
+    ['the canary has failed', (h) => h.report('a', DEGRADED)],
+    ['the canary has another spec', (h) => h.edit('a', { spec: { historyLimit: 7 } })],
+    ['the canary is deleted', (h) => h.cluster.delete(releasePath('a'))],
+    ['the Fleet is suspended', (h) => h.change({ suspend: true })],
+    ['the Fleet is deleted', (h) => h.cluster.delete(FLEET)],
+  ])('opens no wave if the cache has missed that %s', async (_, change) => {
+    const h = await soaking();
+    await change(h);
+    await h.clock.advance(MINUTE);
+    expect([await h.reconcile(), h.requeue]).toEqual([[], 1000]);
+  });
+
+  it('waits for the observer after a restart', async () => {
+    const h = await soaking();
+    h.restart();
+    expect([await h.step(MINUTE), h.requeue]).toEqual([[], 30_000]);
+    expect(await h.step(30_000)).toEqual(['update b', 'update c']);
   });
 });
 
