@@ -197,8 +197,7 @@ describe('a restart', () => {
     await harness.stop();
     requests();
     await harness.start();
-    // Spread over five minutes.
-    await harness.advance(300 * SECOND);
+    await harness.advance(SECOND);
     await until(() => harness.target.calls.some(({ verb }) => verb === 'apply'));
     await harness.settle();
     expect(requests()).toContain('apply configmaps');

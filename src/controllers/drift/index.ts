@@ -32,7 +32,7 @@ export interface DriftControllerOptions
 const BATCH_DELAY = 200;
 
 /** Period (ms) over which comparisons are spread at start-up: each object takes two requests, and a fleet has many. */
-const STARTUP_JITTER = 300_000;
+const STARTUP_JITTER = { perRelease: 500, max: 300_000 } as const;
 
 /** Returns the controller that maintains the Drifted condition of Releases and requests corrections. */
 export function driftController(context: ControllerContext, options: DriftControllerOptions): Runnable {
@@ -47,8 +47,10 @@ export function driftController(context: ControllerContext, options: DriftContro
     wake: (release) => controller.enqueue(release, BATCH_DELAY),
     sha256: (text) => createHash('sha256').update(text).digest('hex'),
   });
+  const spread = (): number =>
+    clock.random() * Math.min(informers.releases.store.size * STARTUP_JITTER.perRelease, STARTUP_JITTER.max);
   const controller = newController(context, 'drift')
-    .forWith(informers.releases, (enqueue) => releaseHandler(enqueue, () => clock.random() * STARTUP_JITTER))
+    .forWith(informers.releases, (enqueue) => releaseHandler(enqueue, spread))
     .watchesWith(informers.inventories, inventoryHandler)
     .withOptions({ workers })
     .complete(reconciler);
