@@ -179,8 +179,16 @@ describe('a Release', () => {
 
   it('with an unresponsive source can be deleted while another Release waits for that source', async () => {
     const source = { git: { url: `http://${repository.address}/app.git` } };
-    for (const name of ['waiting', 'deleted']) await create(quiet, 'quiet', name, { source });
-    await expect.poll(() => repository.connections.size, { timeout: 30_000 }).toBe(2);
+    for (const name of ['waiting', 'deleted']) {
+      await create(quiet, 'quiet', name, { source });
+      // The fetch is the step after the finalizer, and both Releases share one poll.
+      await until(
+        { cluster: quiet },
+        pathOf('quiet', name),
+        (release) => at(release, 'metadata', 'finalizers') !== undefined,
+      );
+    }
+    await expect.poll(() => repository.connections.size, { timeout: 30_000 }).toBe(1);
     await quiet.delete(pathOf('quiet', 'deleted'));
     await until({ cluster: quiet }, pathOf('quiet', 'deleted'), (release) => release === undefined);
     expect(ready(await quiet.get(pathOf('quiet', 'waiting')))).toEqual({});
