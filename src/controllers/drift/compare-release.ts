@@ -2,7 +2,7 @@ import type { DesiredObject } from '../../clusters/baselines.ts';
 import type { InventoryEntry, Release } from '../../core/api/index.ts';
 import { refOf } from '../../core/object/fields.ts';
 import type { KubernetesObject } from '../../core/object/kubernetes-object.ts';
-import { dropsReplicas, REPLICAS, replicasDiffer } from '../../core/release/attempt/live-values.ts';
+import { changesReplicas, REPLICAS } from '../../core/release/attempt/live-values.ts';
 import { compareObject, type DriftFinding, type DriftReader } from '../../core/release/drift/index.ts';
 import { ignoredPaths } from '../../core/release/ignored-paths.ts';
 import { entryKey } from '../../core/release/inventory/index.ts';
@@ -71,10 +71,7 @@ async function compareEntry(
   const read = reader.read();
   const finding = await findingOf(compareObject({ ...reader, read: () => read }, object, { owner, ignored }));
   const live = finding.kind === 'same' ? await read : undefined;
-  if (
-    live !== undefined &&
-    (ignored.includes(REPLICAS) || !(replicasDiffer(object, live) || dropsReplicas(object, live)))
-  ) {
+  if (live !== undefined && (ignored.includes(REPLICAS) || !changesReplicas(object, live))) {
     onMatch?.(entryKey(entry), { renderRef: entry.renderRef ?? '', object, ignored }, live);
   }
   return finding.kind === 'missing' && mayHaveExpired(entry, object) ? { kind: 'same' } : finding;

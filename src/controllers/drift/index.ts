@@ -1,4 +1,3 @@
-import { createHash } from 'node:crypto';
 import type { RuleSetCache } from '../../assessment/rule-set-cache.ts';
 import type { ClusterCache } from '../../clusters/cluster-cache.ts';
 import type { ObjectCache } from '../../clusters/object-cache.ts';
@@ -9,6 +8,7 @@ import { type ControllerContext, type Enqueue, newController } from '../../runti
 import type { Informer, InformerHandler } from '../../runtime/informer.ts';
 import type { Runnable } from '../../runtime/manager.ts';
 import { keyOf } from '../../runtime/object-key.ts';
+import { sha256 } from '../../runtime/sha256.ts';
 import { CachedContentDigests } from './content-digests.ts';
 import { DriftReconciler, type DriftReconcilerOptions } from './drift-reconciler.ts';
 
@@ -45,7 +45,7 @@ export function driftController(context: ControllerContext, options: DriftContro
     inventories: informers.inventories.store,
     contents: new CachedContentDigests(clock, objects, rules),
     wake: (release) => controller.enqueue(release, BATCH_DELAY),
-    sha256: (text) => createHash('sha256').update(text).digest('hex'),
+    sha256,
   });
   const spread = (): number =>
     clock.random() * Math.min(informers.releases.store.size * STARTUP_JITTER.perRelease, STARTUP_JITTER.max);

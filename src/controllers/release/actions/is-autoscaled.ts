@@ -1,6 +1,6 @@
 import type { KubernetesObject } from '../../../core/object/kubernetes-object.ts';
 import { AUTOSCALERS } from '../../../core/object/resource-types.ts';
-import { dropsReplicas, isScaledBy, replicasDiffer } from '../../../core/release/attempt/live-values.ts';
+import { changesReplicas, isScaledBy } from '../../../core/release/attempt/live-values.ts';
 import type { RenderObject } from '../../../core/release/index.ts';
 import { isForbidden, isNotFound } from '../../../ports/errors.ts';
 import { listAll } from '../../../runtime/list-all.ts';
@@ -12,7 +12,7 @@ export async function isAutoscaled(
   { ref, object }: RenderObject,
   live: KubernetesObject,
 ): Promise<boolean> {
-  if (!replicasDiffer(object, live) && !dropsReplicas(object, live)) return false;
+  if (!changesReplicas(object, live)) return false;
   return (await autoscalersOf(context, ref.namespace)).some((scaler) => isScaledBy(scaler, object));
 }
 

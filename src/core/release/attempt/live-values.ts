@@ -6,6 +6,11 @@ import { ownsAfterAdoption } from './adoption.ts';
 
 export const REPLICAS = '/spec/replicas';
 
+/** Reports whether an apply would overwrite or reset the live replicas. */
+export function changesReplicas(rendered: KubernetesObject, live: KubernetesObject): boolean {
+  return replicasDiffer(rendered, live) || dropsReplicas(rendered, live);
+}
+
 /** Reports whether the render sets other replicas than the live object has. */
 export function replicasDiffer(rendered: KubernetesObject, live: KubernetesObject): boolean {
   const wanted = field(rendered['spec'], 'replicas');
