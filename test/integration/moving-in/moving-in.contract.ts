@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { load } from 'js-yaml';
@@ -50,6 +51,17 @@ async function install(site: Site, name: string, tool: FormerTool): Promise<User
   await tool.sync(user);
   await vi.waitFor(async () => expect(await user.list('replicasets')).toHaveLength(1), POLL);
   return user;
+}
+
+/**
+ * Waits until the garbage collector has seen all Applications, by letting it collect a newer one. It discovers a new
+ * CRD up to 30 seconds late, and deletes the dependents that it didn't know during a `--cascade=orphan`.
+ */
+async function untilCollectorHasCaughtUp(user: User): Promise<void> {
+  const { length } = await user.list('applications');
+  const ownerReferences = [{ apiVersion: 'v1', kind: 'ConfigMap', name: 'gone', uid: randomUUID() }];
+  await user.apply([toolObject(user, 'Application', {}, { name: 'garbage', ownerReferences })]);
+  await vi.waitFor(async () => expect(await user.list('applications')).toHaveLength(length), POLL);
 }
 
 async function moveInAndBack(user: User, tool: FormerTool): Promise<void> {
@@ -155,6 +167,7 @@ export function describeMovingIn(site: () => Site, scope: 'argocd' | 'all'): voi
         expect((await user.convoy(HAND_OVER)).err).toContain(
           'ApplicationSet envs would resume Application from-set/web; save it, remove any spec.strategy.deletionOrder',
         );
+        await untilCollectorHasCaughtUp(user);
         await user.sh(lines.slice(2).join('\n'));
         expect(await installed(user)).toEqual(before);
         expect((await user.convoy('import hand-back web -n shop')).err).toContain('would recreate it');
