@@ -198,8 +198,6 @@ export function areSmall(files: readonly { readonly text: string }[]): boolean {
 
 /** Renders a source to objects, in source order. Throws a SourceError. */
 export interface Renderer {
-  /** Changes whenever the same input may render differently, which invalidates stored renders. */
-  readonly version: string;
   /** Reports whether the request is for plain manifests that are rendered without a subprocess. */
   isSmall(request: RenderRequest): Promise<boolean>;
   render(request: RenderRequest, signal: AbortSignal): Promise<readonly RenderedObject[]>;

@@ -56,7 +56,6 @@ export class FakeFetcher implements SourceFetcher {
 
 /** Parses inline manifests as JSON: an object or a list. Directories and charts render to the result of `chart`. */
 export class FakeRenderer implements Renderer {
-  version = 'fake-1';
   /** Number of renders so far. */
   renders = 0;
   chart: (request: Exclude<RenderRequest, { kind: 'texts' }>) => readonly KubernetesObject[] = () => [];

@@ -212,15 +212,6 @@ describe('a slow source', () => {
   });
 });
 
-describe('the version of the renderer', () => {
-  it('includes the helm and kubectl versions', async () => {
-    const { renderer } = await sourcesOf({ programs: { helm: 'no-helm-here', kubectl: 'no-kubectl-here' } });
-    expect(renderer.version).toBe('1 helm=none kubectl=none');
-    if (helm === undefined || kubectl === undefined) return;
-    expect((await sourcesOf()).renderer.version).toMatch(/^1 helm=v\d+\.\d+\.\d+\S* kubectl=v\d+\.\d+\.\d+$/);
-  });
-});
-
 describe('a directory', () => {
   it.each([
     ['a few manifests', { 'sub/a.yaml': object('a'), 'README.md': 'x'.repeat(20_000) }, false],

@@ -33,8 +33,7 @@ import { ChartInputsFetch } from './helm/fetch-chart-inputs.ts';
 import { OciFetcher } from './oci/fetch-oci.ts';
 import { openOciRepository } from './oci/oci-repository.ts';
 import { RenderProcess } from './process/render-process.ts';
-import { versionsOfPrograms } from './program-versions.ts';
-import { runProgram, withLimits } from './programs/run-program.ts';
+import { withLimits } from './programs/run-program.ts';
 import { inProcessRenderer } from './render-in-process.ts';
 import { isSmallFolder } from './texts/small-folder.ts';
 import { pickVersion } from './versions/pick-version.ts';
@@ -86,9 +85,6 @@ export interface Sources {
   /** Closes pooled connections. */
   close(): Promise<void>;
 }
-
-/** Increment this whenever a code change makes the same source render differently. */
-const RENDERER_VERSION = 1;
 
 const GIB = 1 << 30;
 const MIB = 1 << 20;
@@ -206,7 +202,7 @@ async function isSmall(request: RenderRequest): Promise<boolean> {
 }
 
 /** Creates the renderer and parsers for tenant input. Small inputs are handled in-process, others in a subprocess. */
-async function createReaders(options: SourcesOptions): Promise<Readers> {
+function createReaders(options: SourcesOptions): Readers {
   const { clock, folder, programs = {}, searchPath, renderCommand, parseYaml, withSlot = (work) => work() } = options;
   const settings = { folder, programs, searchPath, maxRenderBytes: options.maxRenderBytes ?? 16 * MIB };
   const inProcess = inProcessRenderer(options, settings);
@@ -216,10 +212,8 @@ async function createReaders(options: SourcesOptions): Promise<Readers> {
     subprocess === undefined || (await isSmall(request))
       ? inProcess(request, signal)
       : subprocess.render(request, signal);
-  const { helm = 'helm', kubectl = 'kubectl' } = programs;
   return {
     renderer: {
-      version: `${RENDERER_VERSION} ${await versionsOfPrograms(runProgram, { helm, kubectl }, searchPath)}`,
       isSmall,
       render: (request, signal) =>
         runStep('rendering', { clock, ms: options.renderTimeout ?? 60_000, signal }, (stop) => render(request, stop)),
@@ -242,7 +236,7 @@ export async function openSources(options: SourcesOptions): Promise<Sources> {
   const { folder, proxy, blockList } = options;
   const scratch = scratchIn(join(folder, 'scratch'));
   const downloads = new Downloads({ ...(proxy === undefined ? {} : { proxy }), blockList });
-  const readers = await createReaders(options);
+  const readers = createReaders(options);
   return {
     fetcher: createFetcher(options, downloads, scratch, readers),
     renderer: readers.renderer,

@@ -5,8 +5,9 @@ import type { ReconcileContext } from '../reconcile-context.ts';
 import { holdsSecretValues, type SourceContent } from './source-content.ts';
 
 /**
- * Returns a digest of a render's inputs: content, options and renderer version. The stored render is reused while the
- * digest is unchanged, so that a chart with random values doesn't roll out on every reconcile.
+ * Returns a digest of a render's inputs. The stored render is reused while the digest is unchanged, so that a chart with
+ * random values doesn't roll out on every reconcile. The versions of convoy, Helm and kubectl are deliberately no
+ * inputs: upgrading the operator must not roll out anything.
  */
 export function inputsDigest(context: ReconcileContext, content: SourceContent): string {
   const { release, services, targetNamespace } = context;
@@ -25,7 +26,6 @@ export function inputsDigest(context: ReconcileContext, content: SourceContent):
     skipCrds: source.helm?.skipCrds || undefined,
     // Every key that works gives the same objects.
     decryption: decryption?.provider,
-    renderer: services.renderer.version,
   };
   return `sha256:${services.sha256(canonicalJson(inputs))}${holdsSecretValues(content) ? SECRET_VALUES : ''}`;
 }
