@@ -1,5 +1,6 @@
 import { API_VERSION } from '../core/api/index.ts';
 import { type Rule, type RuleSet, ruleEntry, versionedName } from '../core/health/index.ts';
+import { DEFAULT_LABEL } from '../core/health/shipped-rule-sets.ts';
 import type { KubernetesObject } from '../core/object/kubernetes-object.ts';
 
 /** The `maxItems` of `spec.rules` in the GlobalHealthRuleSet CRD. */
@@ -14,7 +15,7 @@ export function ruleSetObjects(sets: readonly RuleSet[]): readonly KubernetesObj
     return {
       apiVersion: API_VERSION,
       kind: 'GlobalHealthRuleSet',
-      metadata: { name: set.name, labels: { 'convoy.kumodo.io/default': 'true' } },
+      metadata: { name: set.name, labels: { [DEFAULT_LABEL]: 'true' } },
       spec: { preamble: set.preamble, ...(set.generic ? { generic: true } : {}), rules },
     };
   });

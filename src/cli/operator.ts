@@ -45,6 +45,12 @@ export interface OperatorOptions {
   readonly installation: string | undefined;
   /** Impersonated on the home cluster if a Release specifies none. If undefined, the operator acts as itself. */
   readonly defaultServiceAccount: string | undefined;
+  /** The only namespaces whose Secrets and ConfigMaps are watched. Default: all. */
+  readonly releaseNamespaces: readonly string[] | undefined;
+  /** Whether the observer installs and upgrades the shipped rule sets. */
+  readonly shippedRuleSets: boolean;
+  /** The Deployment, in the operator's namespace, that owns its Leases and certificate. */
+  readonly ownerDeployment: string | undefined;
   readonly crossNamespaceRefs: boolean;
   /** Whether kubeconfigs from Secrets may run exec plugins and read local files. */
   readonly insecureKubeconfigExec: boolean;

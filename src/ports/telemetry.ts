@@ -1,5 +1,7 @@
 /** Counters by name, and the labels that each takes. No label grows with the number of objects. */
 export interface Counters {
+  /** Finished attempts of Releases; `outcome`: Succeeded, ApplyFailed, WaveDegraded, … */
+  readonly convoy_attempts_total: 'outcome';
   /** Rules that could not be evaluated; `reason`: RuleError, CostLimitExceeded, … */
   readonly convoy_rule_errors_total: 'ruleset' | 'rule' | 'reason';
   /** Requests to API servers. `code` is the HTTP status or the kind of transport error. */

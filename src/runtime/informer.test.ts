@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { SECRETS } from '../core/object/resource-types.ts';
+import { NAMESPACES, SECRETS } from '../core/object/resource-types.ts';
 import { ApiError, TransportError } from '../ports/errors.ts';
 import type { DirectCall } from '../sandbox/direct-cluster.fixture.ts';
 import { testCluster } from '../sandbox/test-cluster.fixture.ts';
@@ -7,7 +7,7 @@ import { CONFIG_MAPS, configMap } from '../testing/builders.ts';
 import { FakeClock, settled } from '../testing/fake-clock.ts';
 import { History, running, versionsOf } from './history.fixture.ts';
 import { Informer, type InformerOptions } from './informer.ts';
-import { metadataOf } from './object-key.ts';
+import { keyOf, metadataOf } from './object-key.ts';
 
 const ALL = { type: CONFIG_MAPS, namespace: '' };
 const HERE = { type: CONFIG_MAPS, namespace: 'default' };
@@ -149,6 +149,36 @@ describe('an informer', () => {
     expect(seen).toEqual([500, false]);
     expect(harness.informer.store.size).toBe(500);
     expect(harness.history.violations).toEqual([]);
+  });
+
+  it('watches each of several namespaces, and syncs although one is forbidden', async () => {
+    const harness = new Harness({ namespaces: ['default', 'shop', 'closed'] }, (self) => {
+      self.refuse = ({ namespace }) =>
+        namespace === 'closed' ? new ApiError('forbidden', 403, 'Forbidden') : undefined;
+    });
+    for (const name of ['shop', 'other']) {
+      await harness.cluster.create(
+        { type: NAMESPACES, namespace: '' },
+        { apiVersion: 'v1', kind: 'Namespace', metadata: { name } },
+      );
+    }
+    for (const namespace of ['default', 'shop', 'other']) {
+      await harness.cluster.create({ type: CONFIG_MAPS, namespace }, configMap('a', {}, { namespace }));
+    }
+    await harness.clock.advance(5000);
+    const { informer } = harness;
+    expect(informer.hasSynced).toBe(true);
+    expect(['default', 'shop', 'other', 'closed'].map((one) => informer.covers(one))).toEqual([
+      true,
+      true,
+      false,
+      false,
+    ]);
+    // A namespace that is listed later leaves the objects of the others in the cache.
+    harness.refuse = () => undefined;
+    await harness.clock.advanceUntil(() => informer.covers('closed'), 120_000);
+    expect(informer.store.list().map(keyOf).sort()).toEqual(['default/a', 'shop/a']);
+    await harness.stop();
   });
 
   it('resumes a closed watch without relisting', async () => {

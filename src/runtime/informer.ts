@@ -1,4 +1,5 @@
 import type { KubernetesObject } from '../core/object/kubernetes-object.ts';
+import { isForbidden } from '../ports/errors.ts';
 import { asError } from './as-error.ts';
 import { Indexer, type IndexFunction, type ObjectReader } from './indexer.ts';
 import { keyOf, sameVersion } from './object-key.ts';
@@ -27,6 +28,11 @@ export interface InformerHandler {
 }
 
 export interface InformerOptions extends ReadOptions {
+  /**
+   * Watches each of these namespaces instead of `path.namespace`. One that is forbidden doesn't keep the cache from
+   * syncing, so check `covers` before concluding that an object doesn't exist.
+   */
+  readonly namespaces?: readonly string[] | undefined;
   readonly indexes?: Readonly<Record<string, IndexFunction>>;
   /** Shrinks an object before it is cached. Must keep its identity and version. If it throws, it is skipped. */
   readonly transform?: (object: KubernetesObject) => KubernetesObject;
@@ -43,13 +49,19 @@ export class Informer {
   readonly #indexer: Indexer;
   readonly #handlers = new Set<InformerHandler>();
   readonly #waiting = new Set<() => void>();
+  /** Namespaces ('' for all) whose initial list is outstanding. */
+  readonly #pending: Set<string>;
+  /** Namespaces ('' for all) that have been listed. */
+  readonly #listed = new Set<string>();
+  /** Current read errors, by namespace. */
+  readonly #problems = new Map<string, Error | undefined>();
   #synced = false;
   #started = false;
-  #problem: Error | undefined;
 
   constructor(options: InformerOptions) {
     this.#options = options;
     this.#indexer = new Indexer(options.indexes);
+    this.#pending = new Set(options.namespaces ?? [options.path.namespace]);
   }
 
   get store(): ObjectReader {
@@ -63,7 +75,12 @@ export class Informer {
 
   /** The current read error, if any. The cache keeps its contents meanwhile. */
   get problem(): Error | undefined {
-    return this.#problem;
+    return [...this.#problems.values()].find((problem) => problem !== undefined);
+  }
+
+  /** Reports whether the objects of a namespace have been listed. */
+  covers(namespace: string): boolean {
+    return this.#listed.has('') || this.#listed.has(namespace);
   }
 
   /** Resolves to true once the cache has synced, or to false if the signal aborts first. */
@@ -91,28 +108,40 @@ export class Informer {
   async run(signal: AbortSignal): Promise<void> {
     if (this.#started) throw new Error('the informer was already started');
     this.#started = true;
-    const { transform: _transform, indexes: _indexes, onError: _onError, ...reading } = this.#options;
-    const reflector = new Reflector({
+    await Promise.all([...this.#pending].map((namespace) => this.#reflector(namespace).run(signal)));
+  }
+
+  #reflector(namespace: string): Reflector {
+    const { transform: _transform, indexes: _indexes, onError: _onError, namespaces: _, ...reading } = this.#options;
+    return new Reflector({
       ...reading,
+      path: { ...reading.path, namespace },
       sink: {
-        replace: (objects, signal) => this.#replace(objects, signal),
+        replace: (objects, signal) => this.#replace(namespace, objects, signal),
         set: (object) => this.#set(object),
         remove: (object) => this.#remove(object),
       },
       prepare: (object) => this.#prepare(object),
-      onProblem: (error) => this.#setProblem(error),
+      onProblem: (error) => this.#setProblem(namespace, error),
     });
-    await reflector.run(signal);
   }
 
-  async #replace(objects: readonly KubernetesObject[], signal: AbortSignal): Promise<void> {
-    const gone = new Set(this.#indexer.keys());
+  async #replace(namespace: string, objects: readonly KubernetesObject[], signal: AbortSignal): Promise<void> {
+    const isOneOfMany = this.#options.namespaces !== undefined;
+    const gone = new Set(isOneOfMany ? this.#indexer.inNamespace(namespace).map(keyOf) : this.#indexer.keys());
     for (const object of objects) gone.delete(keyOf(object));
     for (const key of gone) this.#delete(key, undefined);
     for (const [index, object] of objects.entries()) {
       if (index > 0 && index % BATCH_SIZE === 0 && !(await pause(this.#options.clock, 0, signal))) return;
       this.#set(object);
     }
+    this.#listed.add(namespace);
+    this.#stopWaitingFor(namespace);
+  }
+
+  #stopWaitingFor(namespace: string): void {
+    this.#pending.delete(namespace);
+    if (this.#pending.size > 0) return;
     this.#synced = true;
     for (const settle of [...this.#waiting]) settle();
   }
@@ -150,9 +179,10 @@ export class Informer {
     }
   }
 
-  #setProblem(error: Error | undefined): void {
-    this.#problem = error;
+  #setProblem(namespace: string, error: Error | undefined): void {
+    this.#problems.set(namespace, error);
     if (error) this.#report(error);
+    if (this.#options.namespaces !== undefined && isForbidden(error)) this.#stopWaitingFor(namespace);
   }
 
   #notify(call: () => void): void {

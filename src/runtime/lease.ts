@@ -1,4 +1,4 @@
-import { asMap, asString } from '../core/object/fields.ts';
+import { asMap, asString, type JsonMap } from '../core/object/fields.ts';
 import type { KubernetesObject } from '../core/object/kubernetes-object.ts';
 import { LEASES } from '../core/object/resource-types.ts';
 import { microTime } from '../core/object/time-units.ts';
@@ -25,6 +25,8 @@ export interface LeaseOptions {
   readonly identity: string;
   readonly times: LeaseTimes;
   readonly labels?: Readonly<Record<string, string>>;
+  /** Owners of a Lease that this candidate creates. */
+  readonly ownerReferences?: readonly JsonMap[] | undefined;
 }
 
 export function leasesIn(namespace: string): ResourcePath {
@@ -142,11 +144,13 @@ export class Lease {
 
   /** Returns the Lease object to write. */
   #next(now: number): KubernetesObject {
-    const { namespace, name, identity, times, labels } = this.#options;
+    const { namespace, name, identity, times, labels, ownerReferences } = this.#options;
     const before = this.#spec();
     const same = asString(before['holderIdentity']) === identity;
     const transitions = Number(before['leaseTransitions'] ?? 0);
-    const metadata = this.#observed ? metadataOf(this.#observed) : { namespace, name };
+    const metadata = this.#observed
+      ? metadataOf(this.#observed)
+      : { namespace, name, ...(ownerReferences && { ownerReferences }) };
     return {
       apiVersion: 'coordination.k8s.io/v1',
       kind: 'Lease',

@@ -4,7 +4,7 @@ import type { Clock } from '../ports/clock.ts';
 import type { Cluster } from '../ports/cluster.ts';
 import { isConflict, isNotFound } from '../ports/errors.ts';
 import { asError } from './as-error.ts';
-import { Lease, type LeaseTimes, leasesIn } from './lease.ts';
+import { Lease, type LeaseOptions, type LeaseTimes, leasesIn } from './lease.ts';
 import { holdTerm, type TermOptions, tryAcquireOrRenew } from './lease-term.ts';
 import { listAll } from './list-all.ts';
 import { metadataOf } from './object-key.ts';
@@ -19,7 +19,7 @@ const LABEL = 'convoy.kumodo.io/shards';
 /** Time (ms) without a renewal after which a dead replica's member lease is deleted. */
 const MEMBER_LEASE_TTL = 300_000;
 
-export interface ShardsOptions {
+export interface ShardsOptions extends Pick<LeaseOptions, 'ownerReferences'> {
   readonly cluster: Pick<Cluster, 'get' | 'list' | 'create' | 'update' | 'delete'>;
   readonly clock: Clock;
   readonly namespace: string;
@@ -171,9 +171,9 @@ export class Shards {
   }
 
   #lease(name: string): Lease {
-    const { cluster, clock, namespace, identity } = this.#options;
+    const { cluster, clock, namespace, identity, ownerReferences } = this.#options;
     const labels = { [LABEL]: this.#options.name };
-    return new Lease({ cluster, clock, namespace, name, identity, times: SHARD_TIMES, labels });
+    return new Lease({ cluster, clock, namespace, name, identity, times: SHARD_TIMES, labels, ownerReferences });
   }
 
   #term(lease: Lease): TermOptions {

@@ -23,9 +23,10 @@ describe('docs/spec/operator.md', () => {
   });
 
   it('documents every convoy metric', async () => {
-    const telemetry = new PrometheusTelemetry();
+    const telemetry = new PrometheusTelemetry('1.2.3');
     telemetry.addReleases({ releases: () => [], inventories: () => [] });
     telemetry.addServices(() => []);
+    telemetry.addClusters(() => new Map());
     const metrics = [...(await telemetry.text()).matchAll(/^# HELP (convoy_\w+)/gm)].map(([, name = '']) => name);
     expect(metrics.length).toBeGreaterThan(8);
     expect(metrics.filter((name) => !page('operator.md').includes(`\`${name}`))).toEqual([]);

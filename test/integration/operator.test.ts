@@ -4,9 +4,7 @@ import { join } from 'node:path';
 import { loadAll } from 'js-yaml';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { nodeClock } from '../../src/apps/node-clock.ts';
-import { catalogue } from '../../src/catalogue/index.ts';
-import { ruleSetObjects } from '../../src/catalogue/rule-set-objects.ts';
-import { API_VERSION, GLOBAL_HEALTH_RULE_SETS, INVENTORIES, RELEASES } from '../../src/core/api/index.ts';
+import { API_VERSION, INVENTORIES, RELEASES } from '../../src/core/api/index.ts';
 import { asList, asMap, type JsonMap } from '../../src/core/object/fields.ts';
 import type { KubernetesObject } from '../../src/core/object/kubernetes-object.ts';
 import { API_SERVICES } from '../../src/core/object/resource-types.ts';
@@ -104,7 +102,9 @@ describe('an operator', () => {
     const operations = `http://127.0.0.1:${operator.ports.get('operations')}`;
     expect((await fetch(`${operations}/readyz`)).status).toBe(200);
     const metrics = await (await fetch(`${operations}/metrics`)).text();
-    expect(metrics).toContain('convoy_release_info{namespace="default",name="web",healthy="True",ready="True"} 1');
+    expect(metrics).toContain('convoy_release_info{namespace="default",name="web",healthy="True",ready="True",');
+    expect(metrics).toContain('convoy_attempts_total{outcome="Succeeded"}');
+    expect(metrics).toContain('convoy_cluster_reachable{cluster="home"} 1');
     expect(metrics).toMatch(/convoy_reconcile_seconds_count\{controller="release",result="\w+"\} [1-9]/);
     for (const queue of ['release', 'stored-renders', 'healthrulesets', 'serving-certificate']) {
       expect(metrics).toContain(`convoy_workqueue_depth{name="${queue}"}`);
@@ -137,9 +137,6 @@ describe('an operator', () => {
 
   it('completes examples/release.yaml from watch events, without polling', async () => {
     const operator = await started({ aggregatedApi: false });
-    for (const set of ruleSetObjects(catalogue())) {
-      await cluster.create({ type: GLOBAL_HEALTH_RULE_SETS, namespace: '' }, set);
-    }
     const text = readFileSync(join(import.meta.dirname, '../../examples/release.yaml'), 'utf8');
     const release = loadAll(text).find((object) => at(object, 'kind') === 'Release');
     await cluster.create({ type: RELEASES, namespace: 'default' }, asMap(release));

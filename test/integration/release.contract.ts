@@ -21,6 +21,7 @@ import { INVENTORY_INDEXES } from '../../src/core/release/inventory/inventory-in
 import type { Cluster, ObjectPath } from '../../src/ports/cluster.ts';
 import { ignoreNotFound } from '../../src/ports/errors.ts';
 import { NO_LOG } from '../../src/ports/logger.ts';
+import { NO_TELEMETRY } from '../../src/ports/telemetry.ts';
 import { AdaptiveLimiter } from '../../src/runtime/adaptive-limiter.ts';
 import { Indexer } from '../../src/runtime/indexer.ts';
 import { WriteSerializer } from '../../src/runtime/write-serializer.ts';
@@ -114,6 +115,7 @@ class Environment {
       fetches: { acquire: async () => () => {} },
       renders: { tryAcquire: () => () => {} },
       crossNamespace: true,
+      telemetry: NO_TELEMETRY,
       attempts: new AdaptiveLimiter(clock),
       mayAct: () => true,
     };

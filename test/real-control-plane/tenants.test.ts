@@ -120,7 +120,7 @@ describe('a tenant who may only write Releases', () => {
     };
     const ready = await applyRelease('quota', [quota], { syncPolicy: { retryInterval: '1s' } });
     expect(ready['message']).toBe(
-      'v1 ResourceQuota mallory/quota: ServiceAccount mallory/deployer cannot patch resourcequotas in namespace mallory; a Release needs get, create, patch and delete; `convoy install --tenant mallory` prints a ServiceAccount with the edit role',
+      "v1 ResourceQuota mallory/quota: ServiceAccount mallory/deployer cannot patch resourcequotas in namespace mallory; a Release needs get, create, patch and delete; if the namespace isn't set up yet, run `kubectl -n mallory create serviceaccount deployer && kubectl -n mallory create rolebinding deployer --clusterrole=edit --serviceaccount=mallory:deployer`",
     );
     const rules = [{ apiGroups: [''], resources: ['resourcequotas'], verbs: ['*'] }];
     const roleRef = { apiGroup: RBAC, kind: 'Role', name: 'quotas' };

@@ -57,6 +57,8 @@ export interface OperatorContext
       'namespace' | 'sources' | 'parseYaml' | 'readValues' | 'ruleRunner' | 'events' | 'recovery' | 'onListening'
     > {
   readonly options: OperatorOptions;
+  /** Aborts on shutdown. */
+  readonly signal: AbortSignal;
   /** The home cluster. Requests are counted, and writes time out before the Lease expires. */
   readonly cluster: Cluster;
   /** Factory of target cluster clients. */
@@ -68,6 +70,8 @@ export interface OperatorContext
   readonly metrics: RequestListener;
   /** `--installation-id`, or the uid of the namespace kube-system; '' if only recovery runs. */
   readonly installation: string;
+  /** Owners of the objects that must not outlive the operator; undefined without `--owner-deployment`. */
+  readonly ownerReferences: readonly JsonMap[] | undefined;
   readonly syncs: SyncRequests;
   /** Shared by the release, health and drift controllers of the process. */
   readonly baselines: Baselines;
@@ -87,7 +91,7 @@ export interface OperatorModule<Kind extends string = string> {
   isEnabled(controllers: ReadonlySet<ControllerName>): boolean;
   /** The kinds that it watches, keyed by the name shown in `/readyz`. */
   readonly informers: Readonly<Record<Kind, CachedKind>>;
-  /** Called once, before anything runs. */
+  /** Called once, before anything runs, the informers included. */
   setUp(
     operator: OperatorContext,
     informers: Readonly<Record<Kind, Informer>>,

@@ -1,19 +1,16 @@
 import { isRecoveryOnly, type OperatorOptions } from '../../cli/operator.ts';
 import { Baselines } from '../../clusters/baselines.ts';
 import { ClusterCache } from '../../clusters/cluster-cache.ts';
-import { asString, field } from '../../core/object/fields.ts';
-import { NAMESPACES } from '../../core/object/resource-types.ts';
 import { MetricsAccess } from '../../http/operations/metrics-access.ts';
 import { PrometheusTelemetry } from '../../http/operations/prometheus-telemetry.ts';
 import { metricsHandler, serveOperations } from '../../http/operations/serve-operations.ts';
 import type { Cluster } from '../../ports/cluster.ts';
-import { asError } from '../../runtime/as-error.ts';
 import type { Informer } from '../../runtime/informer.ts';
 import { Manager, type Runnable } from '../../runtime/manager.ts';
 import { OWNS_ALL, ShardOwnership } from '../../runtime/ownership.ts';
-import { pause } from '../../runtime/pause.ts';
 import { Shards } from '../../runtime/shards.ts';
 import { WriteSerializer } from '../../runtime/write-serializer.ts';
+import { version } from '../version.ts';
 import { instrumentCluster } from './instrument-cluster.ts';
 import { fleets } from './modules/fleets.ts';
 import { recovery, recoveryWithReleases } from './modules/recovery.ts';
@@ -25,6 +22,7 @@ import { services } from './modules/services.ts';
 import type { OperatorContext, OperatorDependencies, OperatorModule } from './operator-module.ts';
 import { OutageMonitor } from './outage-monitor.ts';
 import { SharedInformers } from './shared-informers.ts';
+import { readInstallationId, readOwnerReferences } from './start-up-reads.ts';
 import { SyncRequests } from './sync-requests.ts';
 
 const MODULES: readonly OperatorModule[] = [
@@ -42,8 +40,6 @@ const MODULES: readonly OperatorModule[] = [
  * Maximum timeout (ms) of a write under a Lease: less than the remaining time of a Lease that is renewed on schedule.
  */
 const MAX_WRITE_TIMEOUT = 4_000;
-/** Delay (ms) between attempts to read the installation ID. */
-const RETRY_DELAY = 2_000;
 
 /**
  * Runs the operator until the signal aborts and all runnables have stopped.
@@ -57,14 +53,19 @@ export async function operate(
   const outages = new OutageMonitor({ ...given, signal });
   const dependencies = { ...given, log: outages.log };
   const { clock, log } = dependencies;
-  const telemetry = new PrometheusTelemetry();
+  const telemetry = new PrometheusTelemetry(version());
   const measured = { telemetry, ...(options.shards === undefined ? {} : { maxWriteTimeout: MAX_WRITE_TIMEOUT }) };
   const wrap = (one: Cluster): Cluster => instrumentCluster(one, measured);
   const cluster = wrap(dependencies.cluster);
   const clients = dependencies.clients(cluster, wrap);
   const metrics = metricsHandler(telemetry, new MetricsAccess(cluster, clock));
-  const shards = shardOwnership(options, dependencies);
-  const informers = new SharedInformers(cluster, clock, log, () => void outages.check());
+  const informers = new SharedInformers({
+    cluster,
+    clock,
+    log,
+    releaseNamespaces: options.releaseNamespaces,
+    onUnavailable: () => void outages.check(),
+  });
   const modules = MODULES.filter((module) => module.isEnabled(options.controllers));
   // Create the informers before the first request, so that /readyz lists them.
   for (const module of modules) informersOf(module, informers);
@@ -83,15 +84,19 @@ export async function operate(
     }));
   if (operations) dependencies.onListening?.('operations', operations.port);
   try {
-    log.info({ cluster: cluster.description, controllers: [...options.controllers] }, 'starting');
-    const installation =
-      options.installation ?? (isRecoveryOnly(options) ? '' : await readInstallationId(cluster, dependencies, signal));
+    log.info({ version: version(), cluster: cluster.description, controllers: [...options.controllers] }, 'starting');
+    const startUp = { ...dependencies, cluster, signal };
+    const installation = options.installation ?? (isRecoveryOnly(options) ? '' : await readInstallationId(startUp));
+    const ownerReferences = await readOwnerReferences(startUp, options.ownerDeployment);
     if (!signal.aborted) {
+      const shards = shardOwnership(options, dependencies, ownerReferences);
       const clusters = new ClusterCache({ clock, clients });
       clusters.start(signal);
+      telemetry.addClusters(() => clusters.reachability());
       const context: OperatorContext = {
         ...dependencies,
         options,
+        signal,
         cluster,
         clients,
         clusters,
@@ -99,6 +104,7 @@ export async function operate(
         metrics,
         ownership: shards ?? OWNS_ALL,
         installation,
+        ownerReferences,
         baselines: new Baselines(),
         statusWrites: new WriteSerializer(clock),
         syncs: new SyncRequests(cluster, clock, log),
@@ -129,12 +135,13 @@ function informersOf(module: OperatorModule, shared: SharedInformers): Readonly<
 function shardOwnership(
   { shards: count }: OperatorOptions,
   dependencies: OperatorDependencies,
+  ownerReferences: OperatorContext['ownerReferences'],
 ): ShardOwnership | undefined {
   if (count === undefined) return undefined;
   const { clock, namespace, identity, log, leases: cluster = dependencies.cluster } = dependencies;
   const onError = (error: Error): void => log.warn({ error: error.message }, 'failed to update a Lease');
   // Not the instrumented client: Lease requests have their own timeouts.
-  const shards = new Shards({ cluster, clock, namespace, name: 'convoy', identity, count, onError });
+  const shards = new Shards({ cluster, clock, namespace, name: 'convoy', identity, count, ownerReferences, onError });
   return new ShardOwnership({ clock, shards, count, writeTimeout: MAX_WRITE_TIMEOUT });
 }
 
@@ -149,22 +156,4 @@ function shardRunnables(shards: ShardOwnership | undefined, informers: SharedInf
     await shards.run(signal, signal);
   };
   return [{ name: 'shards', run }];
-}
-
-/** Returns the uid of kube-system, which identifies a cluster for its whole life. Retries until the signal aborts. */
-async function readInstallationId(
-  cluster: Cluster,
-  { clock, log }: OperatorDependencies,
-  signal: AbortSignal,
-): Promise<string> {
-  const path = { type: NAMESPACES, namespace: '', name: 'kube-system' };
-  while (!signal.aborted) {
-    try {
-      return asString(field((await cluster.get(path, { signal }))['metadata'], 'uid'));
-    } catch (error) {
-      log.warn({ error: asError(error).message }, 'cannot read the kube-system namespace; retrying');
-      await pause(clock, RETRY_DELAY, signal);
-    }
-  }
-  return '';
 }

@@ -13,7 +13,7 @@ describe('SharedInformers', () => {
     const cluster = testCluster({ clock, types: [resourceType({ ...RELEASES, kind: 'Release' })] });
     const lines: unknown[] = [];
     const log = { ...NO_LOG, warn: (fields: unknown) => void lines.push(fields) };
-    const informers = new SharedInformers(cluster, clock, log);
+    const informers = new SharedInformers({ cluster, clock, log });
     const [release, configMap] = [{ type: RELEASES }, { type: CONFIG_MAPS }];
     expect(informers.of('releases', release)).toBe(informers.of('releases', release));
     informers.of('configMaps', configMap);

@@ -10,6 +10,8 @@ export interface CachedKind extends Pick<InformerOptions, 'indexes' | 'transform
   readonly type: ResourcePath['type'];
   /** Whether the operator is ready without it, as after an upgrade of the image before the CRDs and roles. */
   readonly optional?: boolean;
+  /** Whether `--release-namespaces` limits where it is watched. */
+  readonly restricted?: boolean;
 }
 
 /** Returns the error's message, or an install hint if one of convoy's CRDs is missing. */
@@ -26,20 +28,23 @@ interface SharedInformer {
   readonly failed: Promise<void>;
 }
 
+export interface SharedInformersOptions {
+  readonly cluster: Pick<Cluster, 'list' | 'watch'>;
+  readonly clock: Clock;
+  readonly log: Logger;
+  /** The namespaces in which restricted kinds are watched. Default: all. */
+  readonly releaseNamespaces?: readonly string[] | undefined;
+  /** Called for each read that finds the server unavailable, even if it isn't logged. */
+  readonly onUnavailable?: () => void;
+}
+
 /** The informers of an operator, one for each kind. */
 export class SharedInformers {
-  readonly #cluster: Pick<Cluster, 'list' | 'watch'>;
-  readonly #clock: Clock;
-  readonly #log: Logger;
-  readonly #onUnavailable: (() => void) | undefined;
+  readonly #options: SharedInformersOptions;
   readonly #informers = new Map<CachedKind, SharedInformer>();
 
-  /** @param onUnavailable called for each read that finds the server unavailable, even if it isn't logged */
-  constructor(cluster: Pick<Cluster, 'list' | 'watch'>, clock: Clock, log: Logger, onUnavailable?: () => void) {
-    this.#cluster = cluster;
-    this.#clock = clock;
-    this.#log = log;
-    this.#onUnavailable = onUnavailable;
+  constructor(options: SharedInformersOptions) {
+    this.#options = options;
   }
 
   get all(): readonly Informer[] {
@@ -65,16 +70,18 @@ export class SharedInformers {
   of(name: string, kind: CachedKind): Informer {
     const known = this.#informers.get(kind);
     if (known !== undefined) return known.informer;
-    const { type, optional = false, ...options } = kind;
+    const { cluster, clock, releaseNamespaces, onUnavailable } = this.#options;
+    const { type, optional = false, restricted = false, ...options } = kind;
     const { promise: failed, resolve: fail } = Promise.withResolvers<void>();
     const log = this.#errorLog(type);
     const onError = (error: Error): void => {
       log(error);
-      if (isUnavailable(error)) this.#onUnavailable?.();
+      if (isUnavailable(error)) onUnavailable?.();
       fail();
     };
     const path = { type, namespace: '' };
-    const informer = new Informer({ cluster: this.#cluster, clock: this.#clock, path, onError, ...options });
+    const namespaces = restricted ? releaseNamespaces : undefined;
+    const informer = new Informer({ cluster, clock, path, namespaces, onError, ...options });
     this.#informers.set(kind, { name, informer, optional, failed });
     return informer;
   }
@@ -84,7 +91,7 @@ export class SharedInformers {
     let last = '';
     return (failure) => {
       const error = reasonOf(failure, type);
-      if (error !== last) this.#log.warn({ resource: type.resource, error }, 'watch failed; retrying');
+      if (error !== last) this.#options.log.warn({ resource: type.resource, error }, 'watch failed; retrying');
       last = error;
     };
   }

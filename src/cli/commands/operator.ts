@@ -27,6 +27,12 @@ export const addOperatorCommand: AddCommand = (program, context) => {
         'ServiceAccount to impersonate for Releases that specify none (default: deployer)',
       )
       .option('--cluster-admin', "apply Releases without a ServiceAccount with the operator's own permissions")
+      .option('--release-namespaces <names>', 'watch Secrets and ConfigMaps only in these namespaces (default: in all)')
+      .option(
+        '--rule-sets <mode>',
+        'shipped: install and upgrade the built-in rule sets; none: leave them alone (default: shipped)',
+      )
+      .option('--owner-deployment <name>', "Deployment that owns the operator's Leases and certificate")
       .option('--no-cross-namespace-refs', 'reject Releases that reference objects in other namespaces')
       .option('--insecure-kubeconfig-exec', 'allow exec plugins in kubeconfig Secrets; use only with trusted tenants')
       .option(

@@ -12,6 +12,7 @@ import {
 } from '../operator.ts';
 import type { ClusterFlags } from '../options/cluster-flags.ts';
 import { configOverrides } from '../options/cluster-flags.ts';
+import { oneOf } from '../options/one-of.ts';
 import { parseDuration } from '../options/time.ts';
 import { throwUsageError } from '../usage-error.ts';
 
@@ -23,6 +24,9 @@ export interface OperatorFlags extends ClusterFlags {
   readonly installationId?: string;
   readonly clusterAdmin?: boolean;
   readonly defaultServiceAccount?: string;
+  readonly releaseNamespaces?: string;
+  readonly ruleSets?: string;
+  readonly ownerDeployment?: string;
   readonly crossNamespaceRefs: boolean;
   readonly insecureKubeconfigExec?: boolean;
   readonly allowLocalAddresses?: boolean;
@@ -58,6 +62,9 @@ export function parseOperatorFlags(flags: OperatorFlags): OperatorOptions {
     shards: shardsOf(flags),
     installation: matching('--installation-id', flags.installationId, INSTALLATION, 'letters, digits, - _ .'),
     defaultServiceAccount: defaultServiceAccountOf(flags),
+    releaseNamespaces: releaseNamespacesOf(flags),
+    shippedRuleSets: appliesShippedRuleSets(flags),
+    ownerDeployment: validateName('--owner-deployment', flags.ownerDeployment),
     crossNamespaceRefs: flags.crossNamespaceRefs,
     insecureKubeconfigExec: flags.insecureKubeconfigExec ?? false,
     allowLocalAddresses: flags.allowLocalAddresses ?? false,
@@ -96,9 +103,7 @@ export function observesServices({
       `add --controllers ${controllers},services`,
     );
   }
-  if (servicesMode !== 'own' && servicesMode !== 'observe') {
-    throwUsageError(`--services-mode "${servicesMode}" is not supported`, 'use own or observe');
-  }
+  oneOf('--services-mode', servicesMode, ['own', 'observe']);
   if (servicesMode === 'observe' && servicesPlan) {
     throwUsageError('--services-mode observe and --services-plan are mutually exclusive', 'remove one of them');
   }
@@ -127,6 +132,29 @@ export function defaultServiceAccountOf({
   if (!clusterAdmin) return validateName('--default-service-account', defaultServiceAccount) ?? DEFAULT_SERVICE_ACCOUNT;
   if (defaultServiceAccount === undefined) return undefined;
   return throwUsageError('--cluster-admin and --default-service-account are mutually exclusive', 'remove one of them');
+}
+
+export function releaseNamespacesOf({
+  releaseNamespaces,
+  controllers,
+  clusterAdmin,
+}: Pick<OperatorFlags, 'releaseNamespaces' | 'controllers' | 'clusterAdmin'>): readonly string[] | undefined {
+  if (releaseNamespaces === undefined) return undefined;
+  if (clusterAdmin)
+    throwUsageError('--cluster-admin and --release-namespaces are mutually exclusive', 'remove one of them');
+  if (controllersOf(controllers).has('services')) {
+    throwUsageError(
+      'the services controller reads Secrets and ConfigMaps in all namespaces',
+      'remove --release-namespaces',
+    );
+  }
+  const names = releaseNamespaces.split(',').map((name) => name.trim());
+  for (const name of names) validateName('--release-namespaces', name);
+  return [...new Set(names)];
+}
+
+export function appliesShippedRuleSets({ ruleSets = 'shipped' }: Pick<OperatorFlags, 'ruleSets'>): boolean {
+  return oneOf('--rule-sets', ruleSets, ['shipped', 'none']) === 'shipped';
 }
 
 function shardsOf({ shards, leaderElect = false }: OperatorFlags): number | undefined {

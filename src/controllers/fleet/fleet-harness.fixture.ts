@@ -38,6 +38,7 @@ export class FleetHarness {
   onWrite: () => void = () => {};
   /** Delay (ms) that the last reconcile asked for. */
   requeue: number | undefined;
+  mayListSecrets = true;
   readonly #stores = { fleets: new Indexer(), releases: new Indexer(), secrets: new Indexer() };
   #reconciler = this.#start();
 
@@ -73,6 +74,7 @@ export class FleetHarness {
     };
     return new FleetReconciler({
       ...this.#stores,
+      secrets: { store: this.#stores.secrets, covers: () => this.mayListSecrets },
       clock: this.clock,
       cluster: this.cluster,
       fetcher,

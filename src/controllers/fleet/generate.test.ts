@@ -42,6 +42,15 @@ it('combines a list with the labelled Secrets, and targets their clusters', asyn
   expect(await h.release('a-us-edge-any', 'spec', 'target')).toEqual({ kubeConfig: { secretRef: { name: 'us' } } });
 });
 
+it('keeps its Releases if the Secrets of its namespace cannot be listed', async () => {
+  const h = await FleetHarness.create({ generators: [{ clusters }], template: named(variable('cluster.name')) });
+  await h.addSecret({ name: 'eu', labels: { tier: 'edge' } });
+  expect(await h.step()).toEqual(['create eu']);
+  h.mayListSecrets = false;
+  expect(await h.step()).toEqual([]);
+  expect(await h.ready()).toContain('convoy cannot list Secrets in namespace default');
+});
+
 it('keeps the type of a whole value, and never interprets what it inserts', async () => {
   const defaults = { count: 0, map: { on: [false] }, text: `"\nx: $& ${variable('env')}` };
   const values = {

@@ -11,7 +11,7 @@ it('limits the size of the cached Releases of each namespace', async () => {
   });
   const object = await cluster.get(FLEET);
   const fetcher = { resolve: vi.fn(), fetch: vi.fn() };
-  const cache = new GeneratorCache({ clock, cluster, fetcher, secrets: new Indexer() });
+  const cache = new GeneratorCache({ clock, cluster, fetcher, secrets: { store: new Indexer(), covers: () => true } });
   const isCached = async (namespace: string, name: string) => {
     const read = readFleet({ ...object, metadata: { namespace, name } });
     if ('problem' in read) throw new Error(read.problem);

@@ -6,9 +6,10 @@ import { type ResourceMetadata, readMetadata } from '../../core/object/metadata.
 import { MINUTE, SECOND } from '../../core/object/time-units.ts';
 import { millisecondsOf } from '../../core/release/attempt/sync-timings.ts';
 import { FETCH_REQUESTED } from '../../core/release/names.ts';
+import { NAMESPACE_HINT } from '../../core/release/permission-hints.ts';
 import type { Clock } from '../../ports/clock.ts';
 import { mapInSlices } from '../../runtime/in-slices.ts';
-import type { ObjectReader } from '../../runtime/indexer.ts';
+import type { Informer } from '../../runtime/informer.ts';
 import { splitKey } from '../../runtime/object-key.ts';
 import type { FleetSourcesOptions } from './fleet-sources.ts';
 import { generate } from './generate.ts';
@@ -21,7 +22,7 @@ const MAX_NAMESPACE_SIZE = 16_000_000;
 export interface GeneratorCacheOptions extends Pick<FleetSourcesOptions, 'cluster' | 'fetcher'> {
   readonly clock: Clock;
   /** Only their metadata is read. */
-  readonly secrets: ObjectReader;
+  readonly secrets: Pick<Informer, 'store' | 'covers'>;
 }
 
 interface CachedResult {
@@ -47,6 +48,8 @@ export class GeneratorCache {
     const { clock, cluster, fetcher } = this.#options;
     const { uid, generation, annotations, namespace } = fleet.metadata;
     const secrets = await this.#selectedSecrets(fleet);
+    if (secrets instanceof FleetError)
+      return { inputs: '', result: secrets, size: 0, expiresAt: clock.now() + RETRY_DELAY };
     const inputs = JSON.stringify([
       uid,
       generation,
@@ -83,10 +86,15 @@ export class GeneratorCache {
     return total;
   }
 
-  async #selectedSecrets({ metadata, spec }: Fleet): Promise<readonly ResourceMetadata[]> {
+  async #selectedSecrets({ metadata, spec }: Fleet): Promise<readonly ResourceMetadata[] | FleetError> {
     const selectors = spec.generators.flatMap(({ clusters }) => clusters?.selector ?? []);
     if (selectors.length === 0) return [];
-    const selected = await mapInSlices(this.#options.secrets.inNamespace(metadata.namespace), (object) => {
+    const { secrets } = this.#options;
+    // An empty result would delete the Fleet's Releases.
+    if (!secrets.covers(metadata.namespace)) {
+      return new FleetError(`convoy cannot list Secrets in namespace ${metadata.namespace}; ${NAMESPACE_HINT}`);
+    }
+    const selected = await mapInSlices(secrets.store.inNamespace(metadata.namespace), (object) => {
       const secret = readMetadata(object);
       return selectors.some((selector) => matchesSelector(selector, secret.labels)) ? [secret] : [];
     });

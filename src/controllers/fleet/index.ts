@@ -22,7 +22,7 @@ export function fleetController(
   context: ControllerContext,
   { informers, ...options }: FleetControllerOptions,
 ): Runnable {
-  const [fleets, releases, secrets] = [informers.fleets.store, informers.releases.store, informers.secrets.store];
+  const [fleets, releases, secrets] = [informers.fleets.store, informers.releases.store, informers.secrets];
   const namespaceOf = (object: KubernetesObject): string => asString(metadataOf(object)['namespace']);
   const ofRelease = (release: KubernetesObject): readonly KubernetesObject[] => {
     const fleet = fleets.get(namespaceOf(release), asString(fieldAt(release, 'metadata', 'labels', FLEET_LABEL)));

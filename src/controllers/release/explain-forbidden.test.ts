@@ -7,7 +7,12 @@ test.each([
   [
     'a permission in the namespace of the ServiceAccount',
     `deployments.apps "web" is forbidden: ${DEPLOYER} cannot patch resource "deployments" in API group "apps" in the namespace "shop"`,
-    'ServiceAccount shop/deployer cannot patch deployments.apps in namespace shop; a Release needs get, create, patch and delete; `convoy install --tenant shop` prints a ServiceAccount with the edit role',
+    "ServiceAccount shop/deployer cannot patch deployments.apps in namespace shop; a Release needs get, create, patch and delete; if the namespace isn't set up yet, run `kubectl -n shop create serviceaccount deployer && kubectl -n shop create rolebinding deployer --clusterrole=edit --serviceaccount=shop:deployer`",
+  ],
+  [
+    'a namespace in which the operator has no permissions',
+    'User "system:serviceaccount:convoy-system:convoy" cannot get resource "secrets" in API group "" in the namespace "shop"',
+    'convoy cannot get secrets in namespace shop; add the namespace to rbac.namespaces (--release-namespaces) of its installation',
   ],
   [
     'a permission in another namespace',
@@ -27,7 +32,7 @@ test.each([
   [
     'a ServiceAccount that the operator cannot impersonate',
     'https://10.0.0.1: serviceaccounts "admin" is forbidden: User "system:serviceaccount:convoy-system:convoy" cannot impersonate resource "serviceaccounts" in API group "" in the namespace "shop"',
-    'convoy cannot impersonate ServiceAccount shop/admin; add admin to the flag --service-accounts of `convoy install` and apply its output again',
+    'convoy cannot impersonate ServiceAccount shop/admin; allow its name with rbac.impersonate (--service-accounts), and its namespace with rbac.namespaces (--release-namespaces) if that is set',
   ],
   [
     'a Role that escalates privileges',

@@ -1,3 +1,5 @@
+import { NAMESPACE_HINT, tenantCommands } from '../../core/release/permission-hints.ts';
+
 /** The API server's message for an RBAC denial. */
 const FORBIDDEN =
   /User "(?<user>[^"]+)" cannot (?<verb>\S+) resource "(?<resource>[^"]+)" in API group "(?<group>[^"]*)" (?:in the namespace "(?<namespace>[^"]+)"|at the cluster scope)/;
@@ -6,9 +8,12 @@ const ESCALATION =
   /user "(?<user>[^"]+)" .*is attempting to grant RBAC permissions not currently held: ?(?<rights>.+?)(?:; request the permission.*)?$/s;
 const SERVICE_ACCOUNT = /^system:serviceaccount:(?<namespace>[^:]+):(?<name>[^:]+)$/;
 
-function serviceAccountOf(user: string): { readonly namespace: string; readonly title: string } | undefined {
+/** Name of the operator's ServiceAccount. */
+const OPERATOR = 'convoy';
+
+function serviceAccountOf(user: string): Readonly<Record<'namespace' | 'name' | 'title', string>> | undefined {
   const { namespace = '', name = '' } = SERVICE_ACCOUNT.exec(user)?.groups ?? {};
-  return name === '' ? undefined : { namespace, title: `ServiceAccount ${namespace}/${name}` };
+  return name === '' ? undefined : { namespace, name, title: `ServiceAccount ${namespace}/${name}` };
 }
 
 /** Rewrites an RBAC denial to name the missing permission and how to grant it. Returns other messages unchanged. */
@@ -24,11 +29,14 @@ export function explainForbidden(message: string): string {
   if (account === undefined) return message;
   if (verb === 'impersonate') {
     const [, name = ''] = /^(?:.*: )?serviceaccounts "([^"]+)"/.exec(message) ?? [];
-    return `convoy cannot impersonate ServiceAccount ${namespace}/${name}; add ${name} to the flag --service-accounts of \`convoy install\` and apply its output again`;
+    return `convoy cannot impersonate ServiceAccount ${namespace}/${name}; allow its name with rbac.impersonate (--service-accounts), and its namespace with rbac.namespaces (--release-namespaces) if that is set`;
   }
   const what = group === '' ? resource : `${resource}.${group}`;
   const where = namespace === '' ? 'in the cluster' : `in namespace ${namespace}`;
-  const usual = `\`convoy install --tenant ${namespace}\` prints a ServiceAccount with the edit role`;
+  if (account.name === OPERATOR && namespace !== '' && namespace !== account.namespace) {
+    return `convoy cannot ${verb} ${what} ${where}; ${NAMESPACE_HINT}`;
+  }
+  const usual = `if the namespace isn't set up yet, run \`${tenantCommands(namespace, account.name).join(' && ')}\``;
   // The edit role doesn't cover Roles and RoleBindings.
   const hint = namespace === account.namespace && group !== 'rbac.authorization.k8s.io' ? `; ${usual}` : '';
   return `${account.title} cannot ${verb} ${what} ${where}; a Release needs get, create, patch and delete${hint}`;

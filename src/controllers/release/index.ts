@@ -40,6 +40,7 @@ export interface ReleaseControllerOptions
   extends Omit<
     Services,
     | 'clock'
+    | 'telemetry'
     | 'sha256'
     | 'compress'
     | 'decompress'
@@ -132,7 +133,7 @@ function limited(
 
 export function releaseController(context: ControllerContext, options: ReleaseControllerOptions): ReleaseController {
   const { informers, workers = 64 } = options;
-  const { clock, ownership } = context;
+  const { clock, telemetry, ownership } = context;
   const releases = informers.releases.store;
   const caches = new ReleaseCaches();
   const limiter = (limits: Omit<ReleaseLimiterOptions, 'clock' | 'wake'>): ReleaseLimiter =>
@@ -148,6 +149,7 @@ export function releaseController(context: ControllerContext, options: ReleaseCo
     ...options,
     ...NODE_SERVICES,
     clock,
+    telemetry,
     releases,
     inventories: informers.inventories.store,
     poller,

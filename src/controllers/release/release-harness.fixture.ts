@@ -16,6 +16,7 @@ import { releaseOfPage } from '../../core/release/inventory/inventory-index.ts';
 import { ApiError } from '../../ports/errors.ts';
 import type { KubernetesEvent } from '../../ports/events.ts';
 import { type Logger, NO_LOG } from '../../ports/logger.ts';
+import { NO_TELEMETRY } from '../../ports/telemetry.ts';
 import { AdaptiveLimiter } from '../../runtime/adaptive-limiter.ts';
 import type { Result } from '../../runtime/controller.ts';
 import { WriteSerializer } from '../../runtime/write-serializer.ts';
@@ -154,6 +155,7 @@ export class ReleaseHarness {
       fetches: { acquire: async () => (this.fetchesAreFull ? undefined : () => {}) },
       renders: { tryAcquire: () => (this.rendersAreFull ? undefined : () => {}) },
       crossNamespace: this.crossNamespace,
+      telemetry: NO_TELEMETRY,
       attempts: new AdaptiveLimiter(this.clock),
       mayAct: (uid) => this.mayAct && uid !== this.foreign,
     };

@@ -7,6 +7,7 @@ import type { Cluster } from '../../ports/cluster.ts';
 import type { EventRecorder } from '../../ports/events.ts';
 import type { Renderer, SourceFetcher } from '../../ports/renderer.ts';
 import type { SlotOptions } from '../../ports/source-tools.ts';
+import type { Telemetry } from '../../ports/telemetry.ts';
 import type { AdaptiveLimiter } from '../../runtime/adaptive-limiter.ts';
 import type { ObjectReader } from '../../runtime/indexer.ts';
 import type { WriteSerializer } from '../../runtime/write-serializer.ts';
@@ -16,6 +17,7 @@ import type { SourcePoller } from './source/source-poller.ts';
 /** Dependencies of the release controller. */
 export interface Services {
   readonly clock: Clock;
+  readonly telemetry: Pick<Telemetry, 'count'>;
   /** The cluster that stores the Releases. */
   readonly home: Cluster;
   /** Namespace of the stored renders, the only one in the home cluster in which the operator may write Secrets. */

@@ -1,4 +1,4 @@
-import { asMap, asString } from '../../core/object/fields.ts';
+import { asMap, asString, type JsonMap } from '../../core/object/fields.ts';
 import type { KubernetesObject } from '../../core/object/kubernetes-object.ts';
 import { API_SERVICES, SECRETS } from '../../core/object/resource-types.ts';
 import type { Clock } from '../../ports/clock.ts';
@@ -23,6 +23,8 @@ export interface ServingCertificateOptions {
   /** Namespace of the Secret. */
   readonly namespace: string;
   readonly secretName: string;
+  /** Owners of the Secret, set when it is created. */
+  readonly ownerReferences?: readonly JsonMap[] | undefined;
   /** Name of the APIService whose caBundle is kept up to date, if it exists. */
   readonly apiServiceName: string;
   /** DNS names of the server, such as `SERVICE.NAMESPACE.svc`. */
@@ -120,13 +122,13 @@ class CertificateReconciler implements Reconciler<string> {
   }
 
   async #store(secret: KubernetesObject | undefined, stored: StoredCertificates, signal: AbortSignal): Promise<void> {
-    const { cluster, namespace, secretName } = this.#options;
+    const { cluster, namespace, secretName, ownerReferences } = this.#options;
     const options = { fieldManager: FIELD_MANAGER, signal };
     const object = { apiVersion: 'v1', kind: 'Secret', type: 'Opaque', data: dataOf(stored) };
     try {
       if (secret === undefined) {
         const labels = { 'app.kubernetes.io/managed-by': 'convoy' };
-        const metadata = { name: secretName, namespace, labels };
+        const metadata = { name: secretName, namespace, labels, ...(ownerReferences && { ownerReferences }) };
         await cluster.create({ type: SECRETS, namespace }, { ...object, metadata }, options);
       } else {
         await cluster.update(this.#secretPath(), { ...secret, data: dataOf(stored) }, options);

@@ -11,4 +11,9 @@ export const REPLICA_SETS = { group: 'apps', version: 'v1', resource: 'replicase
 export const AUTOSCALERS = { group: 'autoscaling', version: 'v2', resource: 'horizontalpodautoscalers' } as const;
 export const API_SERVICES = { group: 'apiregistration.k8s.io', version: 'v1', resource: 'apiservices' } as const;
 export const CRDS = { group: 'apiextensions.k8s.io', version: 'v1', resource: 'customresourcedefinitions' } as const;
+export const CLUSTER_ROLE_BINDINGS = {
+  group: 'rbac.authorization.k8s.io',
+  version: 'v1',
+  resource: 'clusterrolebindings',
+} as const;
 export const LEASES = { group: 'coordination.k8s.io', version: 'v1', resource: 'leases' } as const;

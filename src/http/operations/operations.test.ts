@@ -38,8 +38,9 @@ const page = value(
   }),
 );
 
-const telemetry = new PrometheusTelemetry();
+const telemetry = new PrometheusTelemetry('1.2.3');
 telemetry.addReleases({ releases: () => [release], inventories: () => [page] });
+telemetry.addClusters(() => new Map([['shop/prod', false]]));
 const service = { namespace: 'shop', serviceSet: 'prod', service: 'apps/web' };
 telemetry.addServices(() => [{ ...service, state: 'Deployed', healthy: 'False' }]);
 let problem: string | undefined;
@@ -83,7 +84,9 @@ describe('metrics', () => {
     const lines = text.split('\n');
     expect(lines).toEqual(
       expect.arrayContaining([
-        'convoy_release_info{namespace="shop",name="web",healthy="False",ready="Unknown"} 1',
+        'convoy_release_info{namespace="shop",name="web",healthy="False",ready="Unknown",reason="Degraded",suspended="false"} 1',
+        'convoy_build_info{version="1.2.3"} 1',
+        'convoy_cluster_reachable{cluster="shop/prod"} 0',
         'convoy_release_resources{state="Healthy"} 2',
         'convoy_release_resources{state="Unknown"} 1',
         'convoy_release_resources{state="Degraded"} 0',

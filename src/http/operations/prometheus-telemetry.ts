@@ -13,6 +13,7 @@ export interface ReleaseSource {
 }
 
 const COUNTERS: Definitions<Counters> = {
+  convoy_attempts_total: { help: 'Finished attempts of Releases, by outcome.', labels: ['outcome'] },
   convoy_rule_errors_total: {
     help: 'Health rules that could not be evaluated.',
     labels: ['ruleset', 'rule', 'reason'],
@@ -41,8 +42,15 @@ const QUEUE_COUNTERS = { adds: 'were added to the queue', retries: 'were requeue
 export class PrometheusTelemetry extends PrometheusMetrics implements Telemetry {
   readonly #queues: Queues = new Map();
 
-  constructor() {
+  /** @param version the version of convoy */
+  constructor(version: string) {
     super(new Registry(), COUNTERS, HISTOGRAMS);
+    new Gauge({
+      name: 'convoy_build_info',
+      help: 'Version of convoy. Always 1.',
+      labelNames: ['version'],
+      registers: [this.registry],
+    }).set({ version }, 1);
     addQueues([this.registry], this.#queues);
     // The event loop's percentiles need a timer that wakes an idle process 100 times a second, and it can't be disabled.
     collectDefaultMetrics({ register: this.registry, eventLoopMonitoringPrecision: HOUR });
@@ -68,6 +76,20 @@ export class PrometheusTelemetry extends PrometheusMetrics implements Telemetry 
     addServiceGauge([this.registry], services);
   }
 
+  /** Registers a gauge for the reachability of clusters, by name. */
+  addClusters(reachability: () => ReadonlyMap<string, boolean>): void {
+    new Gauge({
+      name: 'convoy_cluster_reachable',
+      help: 'Whether a cluster that this replica observes is reachable.',
+      labelNames: ['cluster'],
+      registers: [this.registry],
+      collect() {
+        this.reset();
+        for (const [cluster, isReachable] of reachability()) this.set({ cluster }, Number(isReachable));
+      },
+    });
+  }
+
   get contentType(): string {
     return this.registry.contentType;
   }
@@ -78,22 +100,27 @@ export class PrometheusTelemetry extends PrometheusMetrics implements Telemetry 
   }
 }
 
-function statusOf({ status }: Release, type: string): string {
-  return status.conditions?.find((condition) => condition.type === type)?.status ?? 'Unknown';
+function releaseLabels({ metadata: { namespace, name }, spec, status }: Release): Record<string, string> {
+  const [healthy, ready] = ['Healthy', 'Ready'].map((type) => status.conditions?.find((one) => one.type === type));
+  return {
+    namespace,
+    name,
+    healthy: healthy?.status ?? 'Unknown',
+    ready: ready?.status ?? 'Unknown',
+    reason: (healthy?.status === 'False' ? healthy : ready)?.reason ?? '',
+    suspended: String(spec.suspend),
+  };
 }
 
 function addReleaseGauges(registers: Registry[], source: ReleaseSource): void {
   new Gauge({
     name: 'convoy_release_info',
     help: 'Status of the Healthy and Ready conditions of a Release. Always 1.',
-    labelNames: ['namespace', 'name', 'healthy', 'ready'],
+    labelNames: ['namespace', 'name', 'healthy', 'ready', 'reason', 'suspended'],
     registers,
     collect() {
       this.reset();
-      for (const release of source.releases()) {
-        const { namespace, name } = release.metadata;
-        this.set({ namespace, name, healthy: statusOf(release, 'Healthy'), ready: statusOf(release, 'Ready') }, 1);
-      }
+      for (const release of source.releases()) this.set(releaseLabels(release), 1);
     },
   });
   new Gauge({

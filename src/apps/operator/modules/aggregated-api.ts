@@ -58,6 +58,7 @@ export function aggregatedApiServer(operator: OperatorContext, parts: Aggregated
         cluster,
         namespace,
         secretName: `${service}-aggregated-api`,
+        ownerReferences: operator.ownerReferences,
         apiServiceName: `${VERSION}.${SUBRESOURCES_GROUP}`,
         names: [`${service}.${namespace}.svc`, `${service}.${namespace}.svc.cluster.local`],
         onCertificate: (renewed) => {

@@ -19,11 +19,13 @@ function metadataOnly({ apiVersion, kind, metadata }: KubernetesObject): Kuberne
 
 export const CONFIG_MAP: CachedKind = {
   type: CONFIG_MAPS,
+  restricted: true,
   transform: metadataOnly,
 };
 
 export const SECRET: CachedKind = {
   type: SECRETS,
+  restricted: true,
   transform: metadataOnly,
   fieldSelector: USABLE_SECRETS,
 };

@@ -80,6 +80,7 @@ function reportStart(
   logAttempt(context, 'attempt started', { trigger: cause });
   const before = status.lastAttempted;
   if (before !== undefined && before.outcome === undefined && before.renderRef !== renderRef) {
+    context.services.telemetry.count('convoy_attempts_total', { outcome: 'Superseded' });
     context.recordEvent('Normal', 'AttemptSuperseded', 'Apply', `${before.revision} is superseded by ${revision}`);
   }
   const action = cause === 'Retry' ? status.remediation?.action : undefined;

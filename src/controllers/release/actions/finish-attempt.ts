@@ -31,6 +31,7 @@ export async function finishAttempt(
     if (patch !== undefined) await patchPage(context, page.metadata.name, patch);
   }
   await context.writeStatus(succeeded(context));
+  context.services.telemetry.count('convoy_attempts_total', { outcome: 'Succeeded' });
   const count = entriesOf(context.pages).filter(({ hook, prune: gone }) => hook === undefined && gone !== true).length;
   const { held } = context.release.status;
   if (held === undefined) logAttempt(context, 'attempt succeeded', { objects: count });
@@ -51,6 +52,7 @@ function succeeded({ release, pages, now, services }: ReconcileContext): StatusC
 
 export async function failAttempt(context: ReconcileContext, failure: AttemptFailure): Promise<StepResult> {
   await context.writeStatus(attemptFailed(context.release, failure, context.now));
+  context.services.telemetry.count('convoy_attempts_total', { outcome: failure.outcome });
   // Health messages and hook causes can quote a value, and the log has readers outside the namespace.
   const cause = context.secretValues ? 'hidden because it may contain Secret values; see the status' : failure.message;
   logAttempt(context, 'attempt failed', { reason: failure.outcome, cause });

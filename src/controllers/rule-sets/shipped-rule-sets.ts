@@ -1,0 +1,85 @@
+import { GLOBAL_HEALTH_RULE_SETS } from '../../core/api/index.ts';
+import { type RuleSetChange, ruleSetChanges } from '../../core/health/shipped-rule-sets.ts';
+import type { KubernetesObject } from '../../core/object/kubernetes-object.ts';
+import { readMetadata } from '../../core/object/metadata.ts';
+import type { Cluster } from '../../ports/cluster.ts';
+import { isConflict, isNotFound } from '../../ports/errors.ts';
+import { DONE, type Result } from '../../runtime/controller.ts';
+import { type ControllerContext, newController } from '../../runtime/controller-builder.ts';
+import type { Informer } from '../../runtime/informer.ts';
+import { listAll } from '../../runtime/list-all.ts';
+import type { Runnable } from '../../runtime/manager.ts';
+import { RENEWAL_DELAY } from '../../runtime/ownership.ts';
+import { sha256 } from '../../runtime/sha256.ts';
+
+/** Name of the controller, and its only key. */
+const NAME = 'shipped-rule-sets';
+const FIELD_MANAGER = `convoy-${NAME}`;
+const RULE_SETS = { type: GLOBAL_HEALTH_RULE_SETS, namespace: '' };
+
+export interface ShippedRuleSetsOptions {
+  readonly cluster: Pick<Cluster, 'list' | 'create' | 'update' | 'delete'>;
+  /** The GlobalHealthRuleSets of this version of convoy. */
+  readonly shipped: readonly KubernetesObject[];
+}
+
+/**
+ * Creates the shipped rule sets that don't exist. Call it before the informers start: with only some of the sets, an
+ * object whose rule is missing would be Healthy. Throws ApiError or TransportError.
+ */
+export async function createShippedRuleSets(
+  { cluster, shipped }: ShippedRuleSetsOptions,
+  signal: AbortSignal,
+): Promise<void> {
+  const { items } = await listAll(cluster, RULE_SETS, { signal });
+  for (const change of ruleSetChanges(shipped, items, sha256)) {
+    if (change.action === 'create') await write(cluster, change, signal);
+  }
+}
+
+/**
+ * Returns the controller that keeps the shipped rule sets up to date. Only the replica that owns its key writes, so two
+ * versions of the operator don't overwrite each other during a rollout.
+ */
+export function shippedRuleSetController(
+  context: ControllerContext,
+  { cluster, shipped }: ShippedRuleSetsOptions,
+  informer: Informer,
+): Runnable {
+  const { ownership, log } = context;
+  const reported = new Set<string>();
+  const reconcile = async (_: string, signal: AbortSignal): Promise<Result> => {
+    if (!ownership.owns(NAME)) return DONE;
+    for (const change of ruleSetChanges(shipped, informer.store.list(), sha256)) {
+      if (!ownership.mayWrite(NAME)) return { kind: 'after', ms: RENEWAL_DELAY };
+      await write(cluster, change, signal);
+      const { name, uid } = readMetadata(change.object);
+      if (change.action !== 'keep' || reported.has(uid)) continue;
+      reported.add(uid);
+      log.warn({ name }, 'not updating a shipped rule set that was edited or applied by hand; delete it to restore it');
+    }
+    return DONE;
+  };
+  return newController(context, NAME)
+    .singleton(NAME)
+    .watches(informer, () => [NAME])
+    .source((enqueue) => ownership.onGain((isGained) => isGained(NAME) && enqueue(NAME)))
+    .complete({ reconcile });
+}
+
+/** Writes a change unless the set has changed meanwhile, which triggers another reconcile. */
+async function write(
+  cluster: ShippedRuleSetsOptions['cluster'],
+  { action, object }: RuleSetChange,
+  signal: AbortSignal,
+): Promise<void> {
+  const { name, resourceVersion } = readMetadata(object);
+  const options = { fieldManager: FIELD_MANAGER, signal };
+  try {
+    if (action === 'create') await cluster.create(RULE_SETS, object, options);
+    else if (action === 'update') await cluster.update({ ...RULE_SETS, name }, object, options);
+    else if (action === 'delete') await cluster.delete({ ...RULE_SETS, name }, { resourceVersion, signal });
+  } catch (error) {
+    if (!(isConflict(error) || isNotFound(error))) throw error;
+  }
+}
