@@ -1,8 +1,9 @@
+import { isatty } from 'node:tty';
 import { runCli } from '../cli/run-cli.ts';
 import { ConvoyError } from '../core/errors/index.ts';
 import { RENDER_PROCESS, RULE_PROCESS } from './child-process-command.ts';
 import { nodeFiles } from './node-files.ts';
-import { version } from './version.ts';
+import { imageRepository, version } from './version.ts';
 
 /** Writes to a stream. Ignores EPIPE, which only means that the reader has exited (`convoy … | head -1`). */
 function write(stream: NodeJS.WriteStream, text: string): Promise<void> {
@@ -18,6 +19,14 @@ function write(stream: NodeJS.WriteStream, text: string): Promise<void> {
 /** Writes to stderr. Ignores write errors, so that the exit code is preserved. */
 function writeStderr(text: string): Promise<void> {
   return write(process.stderr, text).catch(() => {});
+}
+
+/** Prompts on stderr, and returns the next line of stdin; '' at its end. */
+async function ask(question: string): Promise<string> {
+  const { createInterface } = await import('node:readline');
+  await writeStderr(question);
+  for await (const line of createInterface({ input: process.stdin })) return line;
+  return '';
 }
 
 async function main(): Promise<number> {
@@ -41,10 +50,12 @@ async function main(): Promise<number> {
           return rows && columns ? { rows, columns } : undefined;
         },
         version: version(),
+        imageRepository: imageRepository(),
         files: nodeFiles,
         now: Date.now,
         out: (text) => write(process.stdout, text),
         err: writeStderr,
+        ask: isatty(0) ? ask : undefined,
       },
       {
         runSandbox: async (options, ready, print) => (await import('./sandbox.ts')).runSandbox(options, ready, print),

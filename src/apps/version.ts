@@ -8,3 +8,11 @@ export function version(): string {
   const manifest: { version: string } = JSON.parse(readFileSync(`${import.meta.dirname}/../../package.json`, 'utf8'));
   return manifest.version;
 }
+
+/** Defined by the build of a release. */
+declare const CONVOY_IMAGE: string | undefined;
+
+/** Returns the repository that this version's image is published in, if it is. */
+export function imageRepository(): string | undefined {
+  return typeof CONVOY_IMAGE === 'string' ? CONVOY_IMAGE : undefined;
+}

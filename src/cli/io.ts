@@ -9,6 +9,8 @@ export interface CliIo {
   /** Returns the terminal's size in characters, if known. */
   terminalSize?(): { readonly rows: number; readonly columns: number } | undefined;
   readonly version: string;
+  /** Repository of the operator's image. Undefined unless this is a published build. */
+  readonly imageRepository?: string | undefined;
   readonly files: InputFiles;
   /** Returns the Unix time (ms). */
   now(): number;
@@ -16,6 +18,8 @@ export interface CliIo {
   out(text: string): Promise<void>;
   /** Writes progress, notes and errors to stderr. */
   err(text: string): Promise<void>;
+  /** Prompts for one line. Undefined unless stdin is a terminal. */
+  readonly ask?: ((question: string) => Promise<string>) | undefined;
 }
 
 /** Read access to input files. Methods throw ConvoyError. */

@@ -4,7 +4,7 @@ import { run } from './memory-io.ts';
 const ALONE = '--controllers recovery --recovery-namespace shop';
 
 async function install(flags: string) {
-  const { out, err } = await run(['install', '-o', 'json', ...flags.split(' ')]);
+  const { out, err } = await run(['install', '--image=convoy', '-o', 'json', ...flags.split(' ')]);
   expect(err).toBe('');
   const { items } = JSON.parse(out);
   const kinds: string[] = items.map(({ kind }: { kind: string }) => kind);
@@ -16,7 +16,7 @@ describe('convoy install --controllers recovery', () => {
   it('prints no CRDs and no cluster-wide permissions without other controllers', async () => {
     const { kinds, rules, container } = await install(`${ALONE} --recovery-namespace bank`);
     expect(kinds.join(' ')).toBe(
-      'Namespace ServiceAccount ValidatingAdmissionPolicy ValidatingAdmissionPolicyBinding Role RoleBinding Role RoleBinding Deployment Service PersistentVolumeClaim',
+      'Namespace ServiceAccount ValidatingAdmissionPolicy ValidatingAdmissionPolicyBinding Role RoleBinding Role RoleBinding Deployment NetworkPolicy Service PersistentVolumeClaim',
     );
     expect(rules).toEqual([
       { apiGroups: ['apps'], resources: ['deployments'], verbs: ['get', 'patch'] },

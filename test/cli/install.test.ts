@@ -4,7 +4,7 @@ import { asList, asMap, field } from '../../src/core/object/fields.ts';
 import { run } from './memory-io.ts';
 
 async function objects(...flags: readonly string[]): Promise<readonly Readonly<Record<string, unknown>>[]> {
-  const { code, out, err } = await run(['install', ...flags]);
+  const { code, out, err } = await run(['install', '--image=registry.example.com/convoy:1', ...flags]);
   expect([code, err]).toEqual([0, '']);
   return loadAll(out).map(asMap);
 }
@@ -17,8 +17,19 @@ describe('convoy install', () => {
     expect(all.slice(0, 5)).toEqual(Array.from({ length: 5 }, () => 'CustomResourceDefinition'));
     expect(all.indexOf('Namespace')).toBeLessThan(all.indexOf('ServiceAccount'));
     expect(all.indexOf('ServiceAccount')).toBeLessThan(all.indexOf('Deployment'));
-    expect(all.slice(-4)).toEqual(['Deployment', 'PodDisruptionBudget', 'Service', 'APIService']);
-    expect(all).toContain('GlobalHealthRuleSet');
+    expect(all.slice(-5)).toEqual(['Deployment', 'PodDisruptionBudget', 'NetworkPolicy', 'Service', 'APIService']);
+  });
+
+  it('prints the rule sets only on request, because the operator creates them', async () => {
+    expect(kinds(await objects())).not.toContain('GlobalHealthRuleSet');
+    expect(new Set(kinds(await objects('--only', 'rules')))).toEqual(new Set(['GlobalHealthRuleSet']));
+  });
+
+  it('says that no image is published if it uses the default one', async () => {
+    const { out, err } = await run(['install']);
+    expect(out).toContain('image: localhost:5000/convoy:1.2.3');
+    expect(err).toContain('make image-push IMAGE=localhost:5000/convoy');
+    expect((await run(['install', '--only', 'crds'])).err).toBe('');
   });
 
   it('passes only valid flags to the operator', async () => {
@@ -60,7 +71,7 @@ describe('convoy install', () => {
     expect(await granted('--cluster-admin')).toContain('"cluster-admin"');
     expect(await granted('--no-aggregated-api')).not.toMatch(/authentication-reader|v1alpha1\.subresources/);
     expect(await granted('--controllers', 'observer')).not.toContain('"delete"],"resourceNames"');
-    const observer = await objects('--only', 'rbac', '--controllers', 'observer');
+    const observer = await objects('--only', 'rbac', '--controllers', 'observer', '--rule-sets', 'none');
     const role = observer.find(
       ({ kind, metadata }) => kind === 'ClusterRole' && field(metadata, 'name') === 'convoy-operator',
     );
@@ -117,6 +128,22 @@ describe('convoy install', () => {
       '--cluster-admin and --default-service-account are mutually exclusive; remove one of them',
     ],
     [['-n', 'Convoy'], '--namespace "Convoy" is not a valid name; use lowercase letters, digits, - and .'],
+    [
+      ['--read', 'secrets'],
+      '--read "secrets" is not a resource of an API group; use RESOURCE.GROUP or *.GROUP, such as widgets.example.com',
+    ],
+    [
+      ['--release-namespaces', ''],
+      '--release-namespaces "" is not a valid name; use lowercase letters, digits, - and .',
+    ],
+    [
+      ['--controllers', 'services', '--release-namespaces', 'shop'],
+      'the services controller reads Secrets and ConfigMaps in all namespaces; remove --release-namespaces',
+    ],
+    [
+      ['--controllers', 'services', '--k0rdent-provider', 'convoy', '-n', 'kcm-system'],
+      'k0rdent treats an adapter in its namespace as its own; choose another --namespace',
+    ],
   ])('rejects %j in one line', async (flags, message) => {
     expect(await run(['install', ...flags])).toEqual({ code: 2, out: '', err: `convoy: ${message}\n` });
   });

@@ -208,7 +208,7 @@ describe('convoy doctor', () => {
       const { code, out } = await env.run(['doctor']);
       expect(convoyLines(out)).toEqual([
         'ok       convoy      5 of 5 CRDs are up to date',
-        'warning  convoy      no rule sets found, so no Release is assessed; run `convoy install --only rules | kubectl apply --server-side -f -`',
+        'warning  convoy      no rule sets found, so no Release is assessed; start the operator, or run `convoy install --only rules | kubectl apply --server-side -f -`',
       ]);
       expect(code).toBe(0);
     });

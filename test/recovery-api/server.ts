@@ -57,7 +57,7 @@ export async function startServer(api: RecoveryApi, { env, senders, ...options }
     JSON.stringify(senders),
   );
   const clock = new FakeClock();
-  const telemetry = new PrometheusTelemetry();
+  const telemetry = new PrometheusTelemetry('1.2.3');
   const metrics = new PrometheusRecoveryMetrics(telemetry.registry);
   const { port, adminPort, close } = await serveRecoveryApi({
     api,

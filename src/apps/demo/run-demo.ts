@@ -49,6 +49,9 @@ export async function runDemo(options: DemoOptions, signal: AbortSignal): Promis
     clusterAdmin: false,
     defaultServiceAccount: DEFAULT_SERVICE_ACCOUNT,
     serviceAccounts: [DEFAULT_SERVICE_ACCOUNT],
+    read: [],
+    shippedRuleSets: true,
+    networkPolicy: false,
     operatorFlags: [],
   });
   const namespaces = [NAMESPACE, demo.namespace].map((name) => ({

@@ -11,6 +11,7 @@ import { addReleaseCommand } from './release/index.ts';
 import { addRulesCommand } from './rules/index.ts';
 import { addSandboxCommand } from './sandbox.ts';
 import { addServiceCommand } from './service/index.ts';
+import { addUninstallCommand } from './uninstall/index.ts';
 import { addVersionCommand } from './version.ts';
 
 /** Every command, in the order of the help. */
@@ -23,6 +24,7 @@ export const COMMANDS: readonly AddCommand[] = [
   addServiceCommand,
   addRecoveryCommand,
   addInstallCommand,
+  addUninstallCommand,
   addOperatorCommand,
   addDoctorCommand,
   addSandboxCommand,

@@ -1,4 +1,6 @@
 import type { AddCommand } from '../command-context.ts';
+import { DEFAULT_NAMESPACE } from '../install/names.ts';
+import { collect } from '../options/collect.ts';
 import type { InstallFlags } from './run-install.ts';
 
 /** Registers `convoy install`. */
@@ -7,9 +9,8 @@ export const addInstallCommand: AddCommand = (program, context) => {
     .command('install')
     .summary('Print the manifests that install convoy')
     .description(
-      'Print the manifests that install convoy: CRDs, rule sets, RBAC, the operator and its aggregated API.\n' +
+      'Print the manifests that install convoy: CRDs, RBAC, the operator and its aggregated API.\n' +
         'The command does not change the cluster, and its output is safe to apply repeatedly.\n\n' +
-        '  convoy install --only crds | kubectl apply --server-side -f -    (install the CRDs first)\n' +
         '  convoy install | kubectl apply --server-side -f -\n' +
         '  convoy install --tenant shop | kubectl apply -f -                (for each namespace with Releases)\n' +
         '  convoy install -- --log-level debug                              (flags after -- are passed to the operator)\n\n' +
@@ -17,7 +18,7 @@ export const addInstallCommand: AddCommand = (program, context) => {
         '--tenant prints that ServiceAccount and binds it to the "edit" ClusterRole.',
     )
     .argument('[operator-flags...]', 'extra flags for `convoy operator`, after --')
-    .option('-n, --namespace <name>', 'namespace of the operator', 'convoy-system')
+    .option('-n, --namespace <name>', 'namespace of the operator', DEFAULT_NAMESPACE)
     .option('--image <image>', 'operator image (default: the image of this version)')
     .option('--replicas <number>', 'number of operator replicas (default: 2, or 1 with SQLite)')
     .option('--controllers <names>', 'controllers to run: release, observer, services, recovery', 'release,observer')
@@ -28,10 +29,11 @@ export const addInstallCommand: AddCommand = (program, context) => {
       'own',
     )
     .option('--services-plan', 'let the services controller also assign services to clusters')
+    .option('--k0rdent-provider <name>', 'also print a StateManagementProvider that has convoy as its adapter')
     .option(
       '--recovery-namespace <name>',
       'namespace in which the recovery controller may roll back; may be repeated',
-      (name: string, names: readonly string[] = []) => [...names, name],
+      collect,
     )
     .option('--recovery-store <store>', 'sqlite or redis (default: sqlite)')
     .option('--recovery-probe-via <route>', 'how health checks reach pods: direct or apiserver (default: direct)')
@@ -42,8 +44,15 @@ export const addInstallCommand: AddCommand = (program, context) => {
       '--service-accounts <names>',
       'additional ServiceAccounts that Releases may use; "*" allows any and is equivalent to cluster-admin',
     )
+    .option('--release-namespaces <names>', 'allow Releases, and read Secrets and ConfigMaps, only in these namespaces')
+    .option('--read <resource>', 'let the operator also read RESOURCE.GROUP or *.GROUP; may be repeated', collect)
+    .option(
+      '--rule-sets <mode>',
+      'shipped: the operator manages the built-in rule sets; none: you do (default: shipped)',
+    )
+    .option('--no-network-policy', 'omit the NetworkPolicy')
     .option('--cluster-admin', 'bind the operator to cluster-admin and use that for Releases without a ServiceAccount')
-    .option('--only <part>', 'print only one part: crds, rules, rbac or operator')
+    .option('--only <part>', 'print only one part: crds, rbac, operator, or rules (for --rule-sets none)')
     .option('--dry-run', 'no effect: the command only prints')
     .option('-o, --output <format>', 'yaml or json', 'yaml')
     .action(async (operatorFlags: readonly string[], flags: InstallFlags) => {

@@ -3,23 +3,30 @@ import { catalogue } from '../../catalogue/index.ts';
 import { ruleSetObjects } from '../../catalogue/rule-set-objects.ts';
 import { crdOf, OWN_KINDS } from '../../core/api/index.ts';
 import { ConvoyError } from '../../core/errors/index.ts';
+import { asMap } from '../../core/object/fields.ts';
 import type { KubernetesObject } from '../../core/object/kubernetes-object.ts';
+import { readMetadata } from '../../core/object/metadata.ts';
 import { defaultRules } from '../../core/services/default-rules.ts';
 import type { CommandContext } from '../command-context.ts';
+import { installationLabels, LOCAL_REPOSITORY } from '../install/names.ts';
 import type { InstallOptions } from '../install/options.ts';
-import { rbacObjects } from '../install/rbac.ts';
+import { QUALIFIED_RESOURCE, rbacObjects } from '../install/rbac.ts';
 import { type RecoveryFlags, recoveryOptionsOf } from '../install/recovery-flags.ts';
 import { tenantObjects } from '../install/tenant.ts';
-import { operatorArguments, workloadObjects } from '../install/workload.ts';
+import { MAX_REPLICAS, operatorArguments, RESERVED_FLAGS, workloadObjects } from '../install/workload.ts';
+import type { CliIo } from '../io.ts';
 import { DEFAULT_SERVICE_ACCOUNT, isRecoveryOnly } from '../operator.ts';
 import { chooseOutput } from '../options/choose-output.ts';
 import { printYaml } from '../printers/yaml.ts';
+import { throwUsageError } from '../usage-error.ts';
 import { addOperatorCommand } from './operator.ts';
 import {
+  appliesShippedRuleSets,
   controllersOf,
   defaultServiceAccountOf,
   observesServices,
   parsePositiveInteger,
+  releaseNamespacesOf,
   validateName,
 } from './run-operator.ts';
 
@@ -33,6 +40,11 @@ export interface InstallFlags extends RecoveryFlags {
   readonly servicesPlan?: boolean;
   readonly defaultServiceAccount?: string;
   readonly serviceAccounts?: string;
+  readonly releaseNamespaces?: string;
+  readonly read?: readonly string[];
+  readonly ruleSets?: string;
+  readonly networkPolicy: boolean;
+  readonly k0rdentProvider?: string;
   readonly tenant?: string;
   readonly only?: string;
   readonly output: string;
@@ -40,10 +52,13 @@ export interface InstallFlags extends RecoveryFlags {
 
 /** Values of `--only`. */
 const PARTS = ['crds', 'rules', 'rbac', 'operator'] as const;
-const MAX_REPLICAS = 16;
 
-function parseFlags(flags: InstallFlags, operatorFlags: readonly string[], version: string): InstallOptions {
-  const { image = `ghcr.io/convoy/convoy:${version}`, aggregatedApi, clusterAdmin = false } = flags;
+function parseFlags(flags: InstallFlags, operatorFlags: readonly string[], io: CliIo): InstallOptions {
+  const {
+    image = `${io.imageRepository ?? LOCAL_REPOSITORY}:${io.version}`,
+    aggregatedApi,
+    clusterAdmin = false,
+  } = flags;
   if (image === '' || /\s/.test(image)) {
     throw new ConvoyError('UsageInvalid', {
       reason: `--image "${image}" is not a valid image`,
@@ -67,11 +82,39 @@ function parseFlags(flags: InstallFlags, operatorFlags: readonly string[], versi
     k0rdentNamespace: validateName('--k0rdent-namespace', flags.k0rdentNamespace) ?? '',
     servicesObserved: observesServices(flags),
     servicesPlan: flags.servicesPlan ?? false,
+    k0rdentProvider: providerOf(flags, controllers),
     clusterAdmin,
     defaultServiceAccount,
     serviceAccounts: serviceAccountsOf(flags.serviceAccounts, defaultServiceAccount),
+    releaseNamespaces: releaseNamespacesOf(flags),
+    read: (flags.read ?? []).map(validateResource),
+    shippedRuleSets: appliesShippedRuleSets(flags),
+    networkPolicy: flags.networkPolicy,
     operatorFlags,
   };
+}
+
+function providerOf(flags: InstallFlags, controllers: InstallOptions['controllers']): string | undefined {
+  const { k0rdentProvider, k0rdentNamespace, namespace } = flags;
+  if (k0rdentProvider === undefined) return undefined;
+  if (!controllers.has('services') || observesServices(flags)) {
+    throwUsageError(
+      '--k0rdent-provider requires a services controller that deploys',
+      'use --controllers services, without --services-mode observe',
+    );
+  }
+  if (namespace === k0rdentNamespace) {
+    throwUsageError('k0rdent treats an adapter in its namespace as its own', 'choose another --namespace');
+  }
+  return validateName('--k0rdent-provider', k0rdentProvider);
+}
+
+function validateResource(text: string): string {
+  if (QUALIFIED_RESOURCE.test(text)) return text;
+  return throwUsageError(
+    `--read "${text}" is not a resource of an API group`,
+    'use RESOURCE.GROUP or *.GROUP, such as widgets.example.com',
+  );
 }
 
 /** Parses `--service-accounts`. The result always includes the default ServiceAccount. */
@@ -83,10 +126,14 @@ function serviceAccountsOf(text: string | undefined, defaultServiceAccount: stri
 
 /** Returns the objects to install, in apply order. */
 export function installObjects(options: InstallOptions): Readonly<Record<(typeof PARTS)[number], KubernetesObject[]>> {
-  const labels = { 'app.kubernetes.io/name': 'convoy' };
-  const namespace = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: options.namespace, labels } };
-  const rbac = [namespace, ...rbacObjects(options)];
-  const operator = [...workloadObjects(options)];
+  const labels = installationLabels(options.namespace);
+  const labelled = (object: KubernetesObject): KubernetesObject => ({
+    ...object,
+    metadata: { ...asMap(object['metadata']), labels: { ...labels, ...readMetadata(object).labels } },
+  });
+  const namespace = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: options.namespace } };
+  const rbac = [namespace, ...rbacObjects(options).map(labelled)];
+  const operator = workloadObjects(options).map(labelled);
   if (isRecoveryOnly(options)) return { crds: [], rules: [], rbac, operator };
   return {
     crds: OWN_KINDS.map((own) => ({ ...crdOf(own) })),
@@ -109,9 +156,16 @@ export async function runInstall(
 ): Promise<void> {
   const { io } = context;
   const format = chooseOutput(flags.output, ['yaml', 'json']);
-  const options = parseFlags(flags, operatorFlags, io.version);
+  const options = parseFlags(flags, operatorFlags, io);
   if (operatorFlags.length > 0) await checkOperatorFlags(options, context);
   const objects = chosenObjects(flags, options);
+  if (
+    flags.image === undefined &&
+    io.imageRepository === undefined &&
+    objects.some(({ kind }) => kind === 'Deployment')
+  ) {
+    await io.err(unpublishedImageNote(options.image));
+  }
   if (format === 'json') {
     const list = { apiVersion: 'v1', kind: 'List', metadata: {}, items: objects };
     await io.out(`${JSON.stringify(list, null, 2)}\n`);
@@ -120,18 +174,12 @@ export async function runInstall(
   }
 }
 
-/** Operator flags that other manifests depend on, so only `convoy install` may set them. */
-const RESERVED_FLAGS = [
-  '-n',
-  '--shards',
-  '--leader-elect',
-  '--no-aggregated-api',
-  '--cluster-admin',
-  '--default-service-account',
-  '--k0rdent-namespace',
-  '--services-mode',
-  '--services-plan',
-];
+function unpublishedImageNote(image: string): string {
+  return (
+    `note: no image of convoy is published yet, so the manifests use ${image}. To build it and push it to a\n` +
+    `local registry, run \`make image-push IMAGE=${LOCAL_REPOSITORY}\`. For another registry, pass --image.\n`
+  );
+}
 
 /** Validates the operator's arguments with its own parser, to catch mistakes before installation. */
 async function checkOperatorFlags(options: InstallOptions, context: CommandContext): Promise<void> {
@@ -143,8 +191,7 @@ async function checkOperatorFlags(options: InstallOptions, context: CommandConte
     });
   }
   const nameOfFlag = (flag: string): string => flag.replace(/=.*/s, '');
-  const own = [...RESERVED_FLAGS, ...operatorArguments({ ...options, operatorFlags: [] }).map(nameOfFlag)];
-  const taken = operatorFlags.map(nameOfFlag).find((flag) => own.includes(flag));
+  const taken = operatorFlags.map(nameOfFlag).find((flag) => RESERVED_FLAGS.includes(flag));
   if (taken !== undefined) {
     throw new ConvoyError('UsageInvalid', {
       reason: `${taken} is not allowed after --, because \`convoy install\` sets it`,
@@ -168,7 +215,9 @@ function chosenObjects({ only, tenant }: InstallFlags, options: InstallOptions):
     return tenantObjects(validateName('--tenant', tenant) ?? '', options.defaultServiceAccount);
   }
   const all = installObjects(options);
-  return (only === undefined ? PARTS : [chosenPart(only)]).flatMap((part) => all[part]);
+  if (only !== undefined) return all[chosenPart(only)];
+  // The operator creates the rule sets. kubectl couldn't do so together with their CRD.
+  return PARTS.flatMap((part) => all[part]).filter(({ kind }) => kind !== 'GlobalHealthRuleSet');
 }
 
 function chosenPart(text: string): (typeof PARTS)[number] {

@@ -7,6 +7,7 @@ import { typesWithRules, unknownVersions } from '../live/kinds-with-rules.ts';
 import { withRequestTimeout } from '../live/request-timeout.ts';
 import type { Check } from '../printers/doctor.ts';
 import { type CheckScope, checkInstallation } from './check-installation.ts';
+import { checkOperator } from './check-operator.ts';
 import { checkServices } from './check-services.ts';
 
 export interface CheckOptions extends CheckScope {
@@ -31,6 +32,7 @@ export async function* checkCluster(connection: ClusterConnection, options: Chec
     yield { state: 'warning', subject: 'discovery', text };
   }
   yield* checkInstallation(connection, types, options);
+  yield* checkOperator(connection, options);
   yield* checkServices(connection, types, options);
   yield* checkAccess(connection, typesWithRules(types, options.rules), options);
 }

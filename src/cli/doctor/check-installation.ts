@@ -22,7 +22,8 @@ import type { ClusterConnection } from '../live/connection.ts';
 import type { Check } from '../printers/doctor.ts';
 
 const INSTALL_CRDS_HINT = 'run `convoy install --only crds | kubectl apply --server-side -f -`';
-const INSTALL_RULES_HINT = 'run `convoy install --only rules | kubectl apply --server-side -f -`';
+const INSTALL_RULES_HINT =
+  'start the operator, or run `convoy install --only rules | kubectl apply --server-side -f -`';
 const SUBJECT = 'convoy';
 
 export interface CheckScope {

@@ -8,15 +8,13 @@ import {
 } from '../../core/services/index.ts';
 import type { ResourceType } from '../../ports/cluster.ts';
 import { isAccessDenied } from '../../ports/errors.ts';
+import { ADAPTER_LABEL } from '../install/k0rdent-provider.ts';
+import { NAME } from '../install/names.ts';
 import type { ClusterConnection } from '../live/connection.ts';
 import type { Check } from '../printers/doctor.ts';
 import type { CheckScope } from './check-installation.ts';
 
 const SUBJECT = 'services';
-/** Name of the Deployment printed by `convoy install`. */
-const ADAPTER = 'convoy';
-/** The label by which k0rdent's own provider selects ServiceSets. */
-const ADAPTER_LABEL = 'ksm.k0rdent.mirantis.com/adapter';
 
 /**
  * Checks that exactly one adapter reconciles the ServiceSets of each provider: two would write the same status and
@@ -38,7 +36,7 @@ export async function* checkServices(
     yield { state: 'warning', subject: SUBJECT, text };
     return;
   }
-  const own = providers.filter((provider) => field(field(provider['spec'], 'adapter'), 'name') === ADAPTER);
+  const own = providers.filter((provider) => field(field(provider['spec'], 'adapter'), 'name') === NAME);
   const shared = own.filter(isReconciledByK0rdent);
   for (const provider of shared) {
     const { name } = readMetadata(provider);

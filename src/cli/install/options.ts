@@ -20,14 +20,22 @@ export interface InstallOptions {
   readonly servicesObserved: boolean;
   /** Whether the services controller also assigns services to clusters. */
   readonly servicesPlan: boolean;
+  /** Name of a StateManagementProvider to create, with convoy as its adapter. */
+  readonly k0rdentProvider?: string | undefined;
   /** Set if the recovery controller is enabled. */
   readonly recovery?: RecoveryInstallOptions | undefined;
   /** Whether the operator is cluster-admin and applies Releases without a ServiceAccount as itself. */
   readonly clusterAdmin: boolean;
   /** ServiceAccount for Releases that specify none. Ignored with `clusterAdmin`. */
   readonly defaultServiceAccount: string;
-  /** ServiceAccounts that Releases may use, in any namespace; `*` allows all. */
+  /** ServiceAccounts that Releases may use; `*` allows all. */
   readonly serviceAccounts: readonly string[];
+  /** The only namespaces in which the operator may read Secrets and ConfigMaps, and impersonate. Default: all. */
+  readonly releaseNamespaces?: readonly string[] | undefined;
+  /** More resources that the operator may read, as `resource.group`. */
+  readonly read: readonly string[];
+  readonly shippedRuleSets: boolean;
+  readonly networkPolicy: boolean;
   /** Further flags of `convoy operator`. */
   readonly operatorFlags: readonly string[];
 }

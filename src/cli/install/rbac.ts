@@ -1,7 +1,8 @@
-import { GROUP, INVENTORIES, RELEASES, SUBRESOURCES_GROUP, VERSION } from '../../core/api/index.ts';
 import type { KubernetesObject } from '../../core/object/kubernetes-object.ts';
 import { isRecoveryOnly } from '../operator.ts';
+import { NAME, OPERATOR_ROLE } from './names.ts';
 import type { InstallOptions } from './options.ts';
+import { PERMISSIONS } from './permissions.ts';
 import {
   aggregatedClusterRole,
   clusterRole,
@@ -12,120 +13,60 @@ import {
   roleBinding,
   rule,
 } from './rbac-builders.ts';
-import { READS } from './rbac-read-rules.ts';
 import { recoveryAccess } from './recovery.ts';
 
 /** Label of ClusterRoles that let the operator read more kinds, to assess them. */
 const AGGREGATE_TO_OPERATOR = 'convoy.kumodo.io/aggregate-to-operator';
 
-/** Permissions that every controller needs. */
-const COMMON: readonly PolicyRule[] = [
-  rule(GROUP, 'releases releaseinventories healthrulesets globalhealthrulesets', READ),
-  rule('', 'namespaces', ['get']),
-  rule('events.k8s.io', 'events', ['create', 'patch']),
-  // To authorize requests for /metrics.
-  rule('authentication.k8s.io', 'tokenreviews', ['create']),
-  rule('authorization.k8s.io', 'subjectaccessreviews', ['create']),
-];
+/** Matches `resource.group` and `*.group`. That excludes subresources, and the core group with its Secrets. */
+export const QUALIFIED_RESOURCE = /^(\*|[a-z0-9-]+)(\.[a-z0-9-]+)+$/;
 
-/** Permissions of both the release controller and the observer. */
-const SOURCES: readonly PolicyRule[] = [
-  // Sources, values and kubeconfigs live in the Releases' namespaces, which are unknown at install time.
-  rule('', 'configmaps secrets serviceaccounts', READ),
-];
-
-const OWN_CRDS = [RELEASES, INVENTORIES].map(({ resource }) => `${resource}.${GROUP}`);
-
-/** Writes to convoy's own kinds only. A Release's objects are applied as its ServiceAccount. */
-const RELEASE: readonly PolicyRule[] = [
-  rule(GROUP, 'releases', ['patch', 'update']),
-  rule(GROUP, 'releases/status releases/finalizers', ['patch', 'update']),
-  rule(GROUP, 'releaseinventories', ['create', 'patch', 'update', 'delete']),
-  rule(GROUP, 'fleets', [...READ, 'patch']),
-  rule(GROUP, 'fleets/status', ['patch']),
-  // For the Releases of Fleets.
-  rule(GROUP, 'releases', ['create', 'delete']),
-  // To detect that convoy is being uninstalled.
-  rule('apiextensions.k8s.io', 'customresourcedefinitions', ['get'], OWN_CRDS),
-];
-
-const OBSERVER: readonly PolicyRule[] = [
-  rule(GROUP, 'releases/status healthrulesets/status globalhealthrulesets/status', ['patch', 'update']),
-  rule(GROUP, 'releaseinventories', ['patch']),
-  rule(GROUP, 'releases', ['patch']),
-  ...READS,
-];
-
-const K0RDENT = 'k0rdent.mirantis.com';
-const SVELTOS = 'config.projectsveltos.io';
-
-const SERVICES: readonly PolicyRule[] = [
-  rule(
-    K0RDENT,
-    'servicesets servicetemplates servicetemplatechains statemanagementproviders clusterdeployments multiclusterservices credentials regions',
-    READ,
-  ),
-  rule(SVELTOS, 'profiles clusterprofiles clustersummaries clusterconfigurations', READ),
-  rule('lib.projectsveltos.io', 'sveltosclusters', READ),
-  rule('cluster.x-k8s.io', 'clusters', READ),
-  rule('source.toolkit.fluxcd.io', 'helmcharts helmrepositories gitrepositories ocirepositories', READ),
-  // To verify services on the management cluster itself.
-  rule('', 'pods persistentvolumeclaims persistentvolumes', READ),
-  rule('apps', 'deployments statefulsets daemonsets', READ),
-  // To read schema defaults.
-  rule('apiextensions.k8s.io', 'customresourcedefinitions', ['get']),
-];
-
-/**
- * Permissions to deploy services. Sveltos is cluster-admin in the managed clusters, so write access to ServiceSets or
- * Profiles is equivalent to that.
- */
-const SERVICES_OWN: readonly PolicyRule[] = [
-  rule(K0RDENT, 'servicesets servicesets/status servicesets/finalizers', ['patch', 'update']),
-  rule(SVELTOS, 'profiles clusterprofiles', ['create', 'update', 'delete']),
-];
-
-const SERVICES_PLAN: readonly PolicyRule[] = [
-  rule(K0RDENT, 'servicesets', ['create', 'delete']),
-  rule(K0RDENT, 'multiclusterservices', ['patch']),
-  rule(
-    K0RDENT,
-    'clusterdeployments/status multiclusterservices/status statemanagementproviders/status clusterdeployments/finalizers multiclusterservices/finalizers',
-    ['patch', 'update'],
-  ),
-];
-
-const AGGREGATED_API: readonly PolicyRule[] = [
-  rule('apiregistration.k8s.io', 'apiservices', [...READ, 'patch'], [`${VERSION}.${SUBRESOURCES_GROUP}`]),
-];
+type Feature = keyof typeof PERMISSIONS.cluster;
 
 /** Returns the operator's RBAC objects, and user-facing roles that aggregate to `view` and `edit`. */
 export function rbacObjects(options: InstallOptions): readonly KubernetesObject[] {
-  const metadata = { name: 'convoy', namespace: options.namespace };
+  const metadata = { name: NAME, namespace: options.namespace };
   const subject = { kind: 'ServiceAccount', ...metadata };
   return [
     { apiVersion: 'v1', kind: 'ServiceAccount', metadata },
-    ...(isRecoveryOnly(options) ? [] : clusterAccess(options, subject)),
+    ...(isRecoveryOnly(options) ? [] : [...operatorAccess(options, subject), ...userFacingRoles()]),
     ...recoveryAccess(options, subject),
   ];
 }
 
-function clusterAccess(options: InstallOptions, subject: object): readonly KubernetesObject[] {
-  const { namespace, controllers, aggregatedApi, servicesObserved, servicesPlan, clusterAdmin } = options;
-  const rules = [
-    ...COMMON,
-    ...SOURCES,
-    impersonation(options.serviceAccounts),
-    ...(controllers.has('release') ? RELEASE : []),
-    ...(controllers.has('observer') ? OBSERVER : []),
-    ...(controllers.has('services') ? SERVICES : []),
-    ...(controllers.has('services') && !servicesObserved ? SERVICES_OWN : []),
-    ...(controllers.has('services') && servicesPlan ? SERVICES_PLAN : []),
-    ...(aggregatedApi ? AGGREGATED_API : []),
+function featuresOf(options: InstallOptions): readonly Feature[] {
+  const { controllers, aggregatedApi, servicesObserved, servicesPlan, shippedRuleSets } = options;
+  const enabled: readonly (readonly [Feature, boolean])[] = [
+    ['common', true],
+    ['release', controllers.has('release')],
+    ['observer', controllers.has('observer')],
+    ['shippedRuleSets', controllers.has('observer') && shippedRuleSets],
+    ['services', controllers.has('services')],
+    ['servicesOwn', controllers.has('services') && !servicesObserved],
+    ['servicesPlan', servicesPlan],
+    ['aggregatedApi', aggregatedApi],
   ];
+  return enabled.filter(([, isEnabled]) => isEnabled).map(([feature]) => feature);
+}
+
+function operatorAccess(options: InstallOptions, subject: object): readonly KubernetesObject[] {
+  const { namespace, controllers, aggregatedApi, clusterAdmin, releaseNamespaces, read } = options;
+  const rulesOf = (table: Partial<Record<Feature, readonly PolicyRule[]>>): readonly PolicyRule[] =>
+    featuresOf(options).flatMap((feature) => table[feature] ?? []);
+  const boundRole = (name: string, where: string, rules: readonly PolicyRule[]) => [
+    role(name, where, rules),
+    roleBinding(name, where, { kind: 'Role', name }, subject),
+  ];
+  const tenantRules = [...PERMISSIONS.sources, impersonation(options)];
+  const clusterRules = [
+    ...rulesOf(PERMISSIONS.cluster),
+    ...(releaseNamespaces ? [] : tenantRules),
+    ...read.map(readRule),
+  ];
+  const authenticationReader = { kind: 'Role', name: 'extension-apiserver-authentication-reader' } as const;
   return [
-    clusterRole('convoy-operator', rules),
-    clusterRoleBinding('convoy-operator', 'convoy-operator', subject),
+    clusterRole(OPERATOR_ROLE, clusterRules),
+    clusterRoleBinding(OPERATOR_ROLE, OPERATOR_ROLE, subject),
     ...(controllers.has('observer') || controllers.has('services')
       ? [
           aggregatedClusterRole('convoy-operator-reads', AGGREGATE_TO_OPERATOR),
@@ -133,54 +74,30 @@ function clusterAccess(options: InstallOptions, subject: object): readonly Kuber
         ]
       : []),
     ...(clusterAdmin ? [clusterRoleBinding('convoy-cluster-admin', 'cluster-admin', subject)] : []),
-    role('convoy-operator', namespace, [
-      rule('coordination.k8s.io', 'leases', [...READ, 'create', 'update', 'delete']),
-      // For stored renders. Only in this namespace: creating Secrets yields the token of any ServiceAccount next to
-      // them.
-      ...(controllers.has('release') ? [rule('', 'secrets', ['create', 'patch', 'delete'])] : []),
-      ...(aggregatedApi
-        ? [rule('', 'secrets', ['create']), rule('', 'secrets', [...READ, 'update'], ['convoy-aggregated-api'])]
-        : []),
-    ]),
-    roleBinding('convoy-operator', namespace, { kind: 'Role', name: 'convoy-operator' }, subject),
+    ...boundRole(OPERATOR_ROLE, namespace, rulesOf(PERMISSIONS.namespace)),
+    ...(releaseNamespaces ?? []).flatMap((name) => boundRole('convoy-releases', name, tenantRules)),
     ...(aggregatedApi
-      ? [
-          roleBinding(
-            'convoy-authentication-reader',
-            'kube-system',
-            { kind: 'Role', name: 'extension-apiserver-authentication-reader' },
-            subject,
-          ),
-        ]
+      ? [roleBinding('convoy-authentication-reader', 'kube-system', authenticationReader, subject)]
       : []),
-    ...userFacingRoles(),
   ];
 }
 
 /** Lists the ServiceAccounts by name, because impersonating all of them is equivalent to cluster-admin. */
-function impersonation(serviceAccounts: readonly string[]): PolicyRule {
+function impersonation({ serviceAccounts }: InstallOptions): PolicyRule {
   return rule('', 'serviceaccounts', ['impersonate'], serviceAccounts.includes('*') ? undefined : serviceAccounts);
 }
 
+function readRule(qualified: string): PolicyRule {
+  const [resource = '', ...group] = qualified.split('.');
+  return rule(group.join('.'), resource, READ);
+}
+
 function userFacingRoles(): readonly KubernetesObject[] {
-  const own = 'releases releaseinventories healthrulesets fleets';
+  const { view, edit, metrics } = PERMISSIONS.users;
   const aggregateTo = (name: string) => ({ [`rbac.authorization.k8s.io/aggregate-to-${name}`]: 'true' });
   return [
-    clusterRole(
-      'convoy-view',
-      [rule(GROUP, own, READ), rule(SUBRESOURCES_GROUP, 'releases/health', ['get'])],
-      aggregateTo('view'),
-    ),
-    clusterRole(
-      'convoy-edit',
-      [
-        rule(GROUP, 'releases healthrulesets fleets', ['create', 'update', 'patch', 'delete', 'deletecollection']),
-        rule(SUBRESOURCES_GROUP, 'releases/sync', ['create']),
-        // A diff reads as the Release's ServiceAccount, which may see more than a viewer of the namespace.
-        rule(SUBRESOURCES_GROUP, 'releases/diff', ['get']),
-      ],
-      aggregateTo('edit'),
-    ),
-    clusterRole('convoy-metrics-reader', [{ nonResourceURLs: ['/metrics'], verbs: ['get'] }]),
+    clusterRole('convoy-view', view, aggregateTo('view')),
+    clusterRole('convoy-edit', edit, aggregateTo('edit')),
+    clusterRole('convoy-metrics-reader', metrics),
   ];
 }

@@ -1,5 +1,6 @@
 import type { ControllerName } from '../operator.ts';
 import { isRecoveryOnly } from '../operator.ts';
+import { oneOf } from '../options/one-of.ts';
 import { throwUsageError } from '../usage-error.ts';
 import type { RecoveryInstallOptions } from './options.ts';
 
@@ -49,11 +50,4 @@ function namespacesOf({ recoveryNamespace: names = [], namespace: own }: Recover
     }
   }
   return [...new Set(names)];
-}
-
-function oneOf<const Value extends string>(flag: string, text: string, values: readonly Value[]): Value {
-  return (
-    values.find((value) => value === text) ??
-    throwUsageError(`${flag} "${text}" is not supported`, `use ${values.join(' or ')}`)
-  );
 }

@@ -20,6 +20,11 @@ const MAPS = {
   'spec.template.spec': keyIn('containers', 'initContainers'),
 };
 
+export const RECOVERY_VALIDATIONS = [
+  ...Object.entries(MAPS).map(([path, mayChange]) => mapValidation(path, mayChange)),
+  ...['containers', 'initContainers'].map(containersValidation),
+];
+
 /**
  * Returns a policy that limits the operator's patches of Deployments to rollbacks. RBAC alone would let it run any code
  * in their pods.
@@ -38,10 +43,7 @@ export function recoveryPolicy({ namespace, clusterAdmin }: InstallOptions): rea
         ? [{ name: 'rollback', expression: "request.options.?fieldManager.orValue('') == 'convoy-recovery'" }]
         : []),
     ],
-    validations: [
-      ...Object.entries(MAPS).map(([path, mayChange]) => mapValidation(path, mayChange)),
-      ...['containers', 'initContainers'].map(containersValidation),
-    ],
+    validations: RECOVERY_VALIDATIONS,
   };
   return [
     { apiVersion: API_VERSION, kind: 'ValidatingAdmissionPolicy', metadata, spec },

@@ -1,6 +1,7 @@
 import type { KubernetesObject } from '../../core/object/kubernetes-object.ts';
 import type { InstallOptions, RecoveryInstallOptions } from './options.ts';
-import { role, roleBinding, rule } from './rbac-builders.ts';
+import { PERMISSIONS } from './permissions.ts';
+import { role, roleBinding } from './rbac-builders.ts';
 import { recoveryPolicy } from './recovery-policy.ts';
 
 /** Name of the Roles, the Service, the PersistentVolumeClaim, and the Secret that the user creates. */
@@ -12,13 +13,8 @@ export const RECOVERY_DATA_PATH = '/data';
 export function recoveryAccess(options: InstallOptions, subject: object): readonly KubernetesObject[] {
   const { recovery } = options;
   if (recovery === undefined) return [];
-  const rules = [
-    rule('apps', 'deployments', ['get', 'patch']),
-    rule('apps', 'replicasets', ['list']),
-    rule('', 'pods', ['get', 'list']),
-    rule('events.k8s.io', 'events', ['create', 'patch']),
-    ...(recovery.probeVia === 'apiserver' ? [rule('', 'pods/proxy', ['get'])] : []),
-  ];
+  const { common, apiServerProbes } = PERMISSIONS.recovery;
+  const rules = [...common, ...(recovery.probeVia === 'apiserver' ? apiServerProbes : [])];
   return [
     ...recoveryPolicy(options),
     ...recovery.namespaces.flatMap((namespace) => [
@@ -46,7 +42,7 @@ export function recoveryEnvironment({ namespaces, store, probeVia }: RecoveryIns
 /** Returns the Service of the recovery API, and the volume claim for SQLite. `labels` select the operator's pods. */
 export function recoveryObjects({ namespace, recovery }: InstallOptions, labels: object): readonly KubernetesObject[] {
   if (recovery === undefined) return [];
-  const metadata = { name: RECOVERY_NAME, namespace, labels };
+  const metadata = { name: RECOVERY_NAME, namespace };
   const ports = [{ name: 'http', port: RECOVERY_PORT, targetPort: 'recovery' }];
   const claim = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
   return [

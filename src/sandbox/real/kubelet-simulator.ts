@@ -6,7 +6,7 @@ import type { Cluster, ObjectPath } from '../../ports/cluster.ts';
 import { isConflict, isNotFound } from '../../ports/errors.ts';
 import type { EventRecorder } from '../../ports/events.ts';
 import { Controller, DONE, type Result } from '../../runtime/controller.ts';
-import { Informer } from '../../runtime/informer.ts';
+import { Informer, type InformerOptions } from '../../runtime/informer.ts';
 import { keyOf, splitKey } from '../../runtime/object-key.ts';
 import { WorkQueue } from '../../runtime/work-queue.ts';
 import { SCENARIO_ANNOTATION, type Scenario, scenarioOf, stageAt } from '../controllers/pod-lifecycle.ts';
@@ -26,7 +26,7 @@ const [START_MS, WORK_MS, STOP_MS] = [300, 2_000, 500];
 /** Number of pods reconciled concurrently. */
 const WORKERS = 8;
 
-export interface KubeletSimulatorOptions {
+export interface KubeletSimulatorOptions extends Pick<InformerOptions, 'fieldSelector'> {
   readonly cluster: Cluster;
   readonly clock: Clock;
   /** Recorder for the kubelet's Events. */
@@ -201,10 +201,10 @@ async function addNodes({ cluster, nodes }: KubeletSimulatorOptions): Promise<vo
  * @throws if the Nodes cannot be created.
  */
 export async function simulateKubelets(options: KubeletSimulatorOptions, signal: AbortSignal): Promise<void> {
-  const { cluster, clock } = options;
+  const { cluster, clock, fieldSelector = '' } = options;
   await addNodes(options);
   const queue = new WorkQueue<string>({ clock });
-  const informer = new Informer({ cluster, clock, path: { type: PODS, namespace: '' } });
+  const informer = new Informer({ cluster, clock, path: { type: PODS, namespace: '' }, fieldSelector });
   const simulator = new KubeletSimulator(options, informer);
   informer.addHandler({
     added: (pod) => queue.add(keyOf(pod)),

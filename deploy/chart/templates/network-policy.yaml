@@ -1,0 +1,16 @@
+{{- if .Values.networkPolicy.enabled }}
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+{{ include "convoy.metadata" (dict "root" . "name" "convoy" "namespace" .Release.Namespace) }}
+spec:
+  podSelector:
+    matchLabels: {{- include "convoy.podLabels" . | nindent 6 }}
+  policyTypes: [Ingress]
+  ingress:
+    {{- range include "convoy.ports" . | fromYamlArray }}
+    - ports: [{port: {{ .containerPort }}, protocol: TCP}]
+      {{- with get $.Values.networkPolicy.from .name }}
+      from: {{- toYaml . | nindent 8 }}
+      {{- end }}
+    {{- end }}
+{{- end }}

@@ -1,0 +1,97 @@
+import { INVENTORIES, RELEASES } from '../../../core/api/index.ts';
+import { ConvoyError } from '../../../core/errors/index.ts';
+import { displayName } from '../../../core/object/display-name.ts';
+import { type ResourceMetadata, readMetadata } from '../../../core/object/metadata.ts';
+import { truncateList } from '../../../core/object/text.ts';
+import { SECOND } from '../../../core/object/time-units.ts';
+import { INVENTORY_FINALIZER, RELEASE_FINALIZER } from '../../../core/release/names.ts';
+import { ignoreNotFound, isConflict, isNotFound } from '../../../ports/errors.ts';
+import type { WaitLimit } from '../../options/time.ts';
+import { CLI_MANAGER } from '../release/read-release.ts';
+import type { ClusterSession } from '../with-cluster.ts';
+import type { Selection, Step } from './steps.ts';
+
+const POLL_INTERVAL = SECOND / 2;
+/** Maximum number of objects that a timeout names. */
+const MAX_NAMED = 5;
+
+const FINALIZED = [
+  { type: { ...RELEASES, kind: 'Release' }, finalizer: RELEASE_FINALIZER },
+  { type: { ...INVENTORIES, kind: 'ReleaseInventory' }, finalizer: INVENTORY_FINALIZER },
+];
+
+export interface FoundObject extends ResourceMetadata {
+  readonly kind: string;
+  readonly type: Selection['type'];
+}
+
+/** Lists the selected objects, in order. A resource that isn't served has none. */
+export async function findObjects(
+  { connection, call }: ClusterSession,
+  selections: readonly Selection[],
+): Promise<readonly FoundObject[]> {
+  const lists = selections.map(async ({ type, namespace, ...selectors }) => {
+    const options = { ...selectors, ...call, as: 'metadata' } as const;
+    const objects = (await ignoreNotFound(connection.listAll({ type, namespace }, options))) ?? [];
+    return objects.map((object) => ({ ...readMetadata(object), kind: type.kind, type }));
+  });
+  return (await Promise.all(lists)).flat();
+}
+
+/** Deletes the objects of a step, and waits until none is left. Throws WaitTimeout. */
+export async function performStep(session: ClusterSession, step: Step, limit: WaitLimit): Promise<void> {
+  const { cluster, clock } = session.connection;
+  const deadline = clock.now() + limit.timeout;
+  for (let round = 0; ; round += 1) {
+    const found = await findObjects(session, step.selections);
+    if (found.length === 0) return;
+    if (round > 0 && clock.now() >= deadline) throw await timeoutError(session, step, found, limit);
+    for (const { type, kind, namespace, name, uid, deletionTimestamp } of found) {
+      if (deletionTimestamp !== '') continue;
+      // In the foreground, the Deployment remains until its pods have stopped.
+      const propagation = kind === 'Deployment' ? 'Foreground' : 'Background';
+      await ignoreStale(cluster.delete({ type, namespace, name }, { uid, propagation, ...session.call }));
+    }
+    if (step.removesFinalizers) await removeFinalizers(session);
+    if (round > 0) await clock.sleep(POLL_INTERVAL);
+  }
+}
+
+/** Removes convoy's finalizers from all Releases and inventories, and leaves those of other controllers. */
+async function removeFinalizers(session: ClusterSession): Promise<void> {
+  const options = { fieldManager: CLI_MANAGER, ...session.call };
+  for (const { type, finalizer } of FINALIZED) {
+    for (const { namespace, name, resourceVersion, finalizers } of await findObjects(session, [
+      { type, namespace: '' },
+    ])) {
+      if (!finalizers.includes(finalizer)) continue;
+      const metadata = { resourceVersion, finalizers: finalizers.filter((one) => one !== finalizer) };
+      await ignoreStale(session.connection.cluster.patch({ type, namespace, name }, 'merge', { metadata }, options));
+    }
+  }
+}
+
+/** Ignores that an object has changed or disappeared since it was listed. The next list shows what remains. */
+async function ignoreStale(request: Promise<unknown>): Promise<void> {
+  try {
+    await request;
+  } catch (error) {
+    if (!(isNotFound(error) || isConflict(error))) throw error;
+  }
+}
+
+async function timeoutError(
+  session: ClusterSession,
+  step: Step,
+  found: readonly FoundObject[],
+  limit: WaitLimit,
+): Promise<ConvoyError> {
+  // A CRD waits for its objects.
+  const selections = step.removesFinalizers ? FINALIZED.map(({ type }) => ({ type, namespace: '' })) : [];
+  const blockers = await findObjects(session, selections);
+  const names = (blockers.length > 0 ? blockers : found).map((object) =>
+    object.finalizers.length === 0 ? displayName(object) : `${displayName(object)} (${object.finalizers.join(', ')})`,
+  );
+  const what = `waiting for the deletion of ${truncateList(names, MAX_NAMED).join(', ')}`;
+  return new ConvoyError('WaitTimeout', { where: 'uninstall', timeout: limit.text, what });
+}
