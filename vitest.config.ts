@@ -10,8 +10,8 @@ export default defineConfig({
       'scripts/**/*.test.ts',
       'bench/**/*.test.ts',
     ],
-    // They need Go: see vitest.real.config.ts.
-    exclude: [...configDefaults.exclude, 'test/real-control-plane/**'],
+    // They need Go or apt: see vitest.real.config.ts and vitest.shipping.config.ts.
+    exclude: [...configDefaults.exclude, 'test/real-control-plane/**', 'test/shipping/**'],
     reporters: ['default', new CountReporter()],
     testTimeout: 60_000,
   },

@@ -62,7 +62,7 @@ function sortedWithParents(entries: readonly Entry[]): readonly Entry[] {
   return [...byPath.values()].sort((a, b) => (a.path < b.path ? -1 : 1));
 }
 
-function tarParts(
+function entryParts(
   { path, type, mode, owner = 0, content = Buffer.alloc(0), target = '' }: Entry,
   mtime: Date,
 ): Buffer[] {
@@ -75,6 +75,16 @@ function tarParts(
   return [block, content, Buffer.alloc((BLOCK - (size % BLOCK)) % BLOCK)];
 }
 
+function tarParts(entries: readonly Entry[], time: number): readonly Buffer[] {
+  const mtime = new Date(time * 1000);
+  return [...sortedWithParents(entries).flatMap((entry) => entryParts(entry, mtime)), Buffer.alloc(2 * BLOCK)];
+}
+
+/** Returns an uncompressed archive of the entries, all modified at `time` (seconds). */
+export function writeTar(entries: readonly Entry[], time: number): Buffer {
+  return Buffer.concat(tarParts(entries, time));
+}
+
 /**
  * Returns a .tar.gz of the entries, all modified at `time` (seconds).
  *
@@ -85,8 +95,7 @@ export async function writeArchive(
   entries: readonly Entry[],
   { time, cache }: { time: number; cache: string },
 ): Promise<Archive> {
-  const mtime = new Date(time * 1000);
-  const parts = [...sortedWithParents(entries).flatMap((entry) => tarParts(entry, mtime)), Buffer.alloc(2 * BLOCK)];
+  const parts = tarParts(entries, time);
   // Large output chunks let the thread pool finish a file without returning to the event loop.
   const compress = (data: Buffer): Promise<Buffer> => promisify(gzip)(data, { chunkSize: MIN_CACHED_SIZE });
   const members: Promise<Buffer>[] = [];

@@ -24,7 +24,7 @@ export const CLUSTER_TOOLS = [
     variables: [`helm.sh/helm/v4/internal/version.version=${HELM_VERSION}`],
     checksums: {
       amd64: '210d576a6dc04b7864af4b5d9a5af58860bbc03d19174ffeddbd29d01d1b59a9',
-      arm64: '',
+      arm64: '37c412bc9d12100db4918bc7797ae1f4b00997f49668d87f9dba0c4dda225306',
     },
   },
   {
@@ -39,7 +39,7 @@ export const CLUSTER_TOOLS = [
     ]),
     checksums: {
       amd64: '924eb50779153f20cb668117d141440b95df2f325a64452d78dff9469145e277',
-      arm64: '',
+      arm64: 'f959a9b84a957e30c0d2859a2711fbb8fdeb625dd58ce28ce6817698cba5b38d',
     },
   },
 ] as const;

@@ -48,7 +48,7 @@ export function readSettings(environment: NodeJS.ProcessEnv = process.env): Sett
     image: variable('IMAGE', REPOSITORY, 'a lowercase address without a tag, such as localhost:5000/convoy'),
     sourceUrl: variable('SOURCE_URL', /^https:\/\/\S+$/, 'the https address of the repository'),
     debianSnapshot: variable('DEBIAN_SNAPSHOT', /^\d{8}T\d{6}Z$/, 'a time such as 20260301T000000Z'),
-    cache: join(ROOT, '.cache', 'image'),
+    cache: environment['IMAGE_CACHE'] || join(ROOT, '.cache', 'image'),
   };
 }
 

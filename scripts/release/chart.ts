@@ -1,0 +1,51 @@
+import { chmodSync, cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import { dump, load } from 'js-yaml';
+import { readArchive, writeArchive } from './archive.ts';
+import { CLUSTER_TOOLS, clusterTool } from './cluster-tools.ts';
+import { inTemporaryFolder } from './files.ts';
+import { BuildError, ROOT, run } from './run.ts';
+import { hostArchitecture, type Settings } from './settings.ts';
+
+const IMAGES_ANNOTATION = 'artifacthub.io/images';
+
+/**
+ * Returns values.yaml with another `image.repository`. It edits the text, because `helm show values` prints the comments.
+ *
+ * @throws BuildError if there is no such value
+ */
+export function withRepository(values: string, repository: string): string {
+  const pattern = /^(image:.*\n(?:(?:[ #].*)?\n)*? {2}repository:).*/m;
+  if (!pattern.test(values)) throw new BuildError('deploy/chart/values.yaml has no line for image.repository; add one');
+  return values.replace(pattern, (_, key: string) => `${key} ${JSON.stringify(repository)}`);
+}
+
+/** Returns Chart.yaml with the image that Artifact Hub lists and scans. */
+export function withImageAnnotation(text: string, image: string): string {
+  // helm validates the file afterwards.
+  const chart = load(text) as { annotations?: Record<string, string> };
+  const images = dump([{ name: 'convoy', image }]);
+  return dump({ ...chart, annotations: { ...chart.annotations, [IMAGES_ANNOTATION]: images } });
+}
+
+/** Returns the packaged chart. `helm package` stores the files' modification times, so its archive is written again. */
+export async function packageChart(repository: string, settings: Settings): Promise<Buffer> {
+  const { version } = settings;
+  const program = await clusterTool(CLUSTER_TOOLS[0], hostArchitecture());
+  const packaged = inTemporaryFolder((folder) => {
+    const helm = join(folder, 'helm');
+    writeFileSync(helm, program);
+    chmodSync(helm, 0o755);
+    const chart = join(folder, 'convoy');
+    cpSync(join(ROOT, 'deploy', 'chart'), chart, { recursive: true, dereference: true });
+    const edit = (name: string, change: (text: string) => string): void =>
+      writeFileSync(join(chart, name), change(readFileSync(join(chart, name), 'utf8')));
+    edit('values.yaml', (text) => withRepository(text, repository));
+    edit('README.md', (text) => text.replace(/(?<=^\| `image\.repository` \| `)[^`]*/m, JSON.stringify(repository)));
+    edit('Chart.yaml', (text) => withImageAnnotation(text, `${repository}:${version}`));
+    run(helm, ['package', chart, '--version', version, '--app-version', version, '--destination', folder]);
+    return readFileSync(join(folder, `convoy-${version}.tgz`));
+  });
+  return (await writeArchive(readArchive(gunzipSync(packaged)), settings)).gzip;
+}
