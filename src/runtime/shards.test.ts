@@ -98,6 +98,23 @@ describe('shards', () => {
     expect(new Set([...a.working, ...b.working]).size).toBe(5);
   });
 
+  it.each([
+    [1, 16],
+    [16, 1],
+    [4, 8],
+  ])('go from a replica with %i to one with %i only when the first has stopped', async (before, after) => {
+    const { clock, cluster, replica } = start(before);
+    const old = replica('old');
+    await clock.advance(5000);
+    const successor = new Replica(clock, cluster, 'new', after);
+    await clock.advance(60_000);
+    expect(successor.working.size).toBe(0);
+    const ended = old.stop();
+    await clock.advance(5000);
+    await ended;
+    expect(successor.working.size).toBe(after);
+  });
+
   it('move immediately from a stopping replica, which leaks no member lease or timer', async () => {
     const { clock, cluster, replica } = start(4);
     const [a, b] = [replica('a'), replica('b')];

@@ -1,5 +1,6 @@
 import { asString } from '../core/object/fields.ts';
 import type { KubernetesObject } from '../core/object/kubernetes-object.ts';
+import { readMetadata } from '../core/object/metadata.ts';
 import type { Clock } from '../ports/clock.ts';
 import type { Cluster } from '../ports/cluster.ts';
 import { isConflict, isNotFound } from '../ports/errors.ts';
@@ -16,6 +17,8 @@ export const SHARD_TIMES: LeaseTimes = { duration: 10_000, renewDeadline: 7_000,
 
 /** Label that selects the leases of one shard set. */
 const LABEL = 'convoy.kumodo.io/shards';
+/** Label with the number of shards that a lease's holder assumes. */
+const COUNT_LABEL = 'convoy.kumodo.io/shard-count';
 /** Time (ms) without a renewal after which a dead replica's member lease is deleted. */
 const MEMBER_LEASE_TTL = 300_000;
 
@@ -27,7 +30,7 @@ export interface ShardsOptions extends Pick<LeaseOptions, 'ownerReferences'> {
   readonly name: string;
   /** Holder identity. Must be valid in an object name. */
   readonly identity: string;
-  /** Number of shards. Must be the same for all replicas. */
+  /** Number of shards. A replica acquires none while one with another number holds any. */
   readonly count: number;
   /** Called when a request or the work fails. Both are retried. */
   readonly onError?: (error: Error) => void;
@@ -48,6 +51,8 @@ export class Shards {
   readonly #options: ShardsOptions;
   readonly #leases: readonly Lease[];
   readonly #members = new Map<string, Lease>();
+  /** Shard leases that were last written with another number of shards, and so cover other objects. */
+  readonly #otherCounts = new Map<string, Lease>();
   readonly #terms = new Map<number, Term>();
 
   constructor(options: ShardsOptions) {
@@ -101,8 +106,7 @@ export class Shards {
   async #balance(signal: AbortSignal, work: (shard: number, signal: AbortSignal) => Promise<void>): Promise<void> {
     await this.#readLeases(signal);
     if (signal.aborted) return;
-    const { count, identity } = this.#options;
-    const quota = count === 1 ? 1 : quotaOf(identity, this.#liveMembers(), count);
+    const quota = this.#quota();
     const mine = [...this.#terms].filter(([, { stop }]) => !stop.signal.aborted);
     for (const [, term] of mine.slice(quota)) term.stop.abort();
     const free = this.#leases
@@ -114,6 +118,12 @@ export class Shards {
         if (await tryAcquireOrRenew(this.#term(lease), signal)) this.#startTerm(shard, lease, work);
       }),
     );
+  }
+
+  #quota(): number {
+    const { count, identity } = this.#options;
+    if ([...this.#otherCounts.values()].some(({ holder }) => holder !== '')) return 0;
+    return count === 1 ? 1 : quotaOf(identity, this.#liveMembers(), count);
   }
 
   #isFree(lease: Lease, shard: number): boolean {
@@ -128,19 +138,33 @@ export class Shards {
     for (const [shard, lease] of this.#leases.entries()) {
       if (!this.#terms.has(shard)) lease.observe(found.get(lease.name));
     }
-    await this.#updateMembers(found);
+    this.#observe(this.#otherCounts, found, (key, object) => {
+      const count = readMetadata(object).labels[COUNT_LABEL] ?? String(this.#options.count);
+      return key.startsWith(`${name}-shard-`) && Number(count) !== this.#options.count;
+    });
+    this.#observe(this.#members, found, (key) => key.startsWith(`${name}-member-`));
+    await this.#deleteDeadMembers(found);
   }
 
-  async #updateMembers(found: ReadonlyMap<string, KubernetesObject>): Promise<void> {
-    const prefix = `${this.#options.name}-member-`;
-    for (const key of this.#members.keys()) if (!found.has(key)) this.#members.delete(key);
-    for (const [key, object] of found) {
-      if (!key.startsWith(prefix)) continue;
-      const member = this.#members.get(key) ?? this.#lease(key);
-      this.#members.set(key, member);
-      member.observe(object);
+  /** Updates `leases` to the listed leases that match. */
+  #observe(
+    leases: Map<string, Lease>,
+    found: ReadonlyMap<string, KubernetesObject>,
+    matches: (name: string, object: KubernetesObject) => boolean,
+  ): void {
+    const matching = new Map([...found].filter(([name, object]) => matches(name, object)));
+    for (const name of leases.keys()) if (!matching.has(name)) leases.delete(name);
+    for (const [name, object] of matching) {
+      const lease = leases.get(name) ?? this.#lease(name);
+      leases.set(name, lease);
+      lease.observe(object);
+    }
+  }
+
+  async #deleteDeadMembers(found: ReadonlyMap<string, KubernetesObject>): Promise<void> {
+    for (const [key, member] of this.#members) {
       if (member.unchangedFor < MEMBER_LEASE_TTL) continue;
-      await this.#deleteMember(key, asString(metadataOf(object)['resourceVersion']));
+      await this.#deleteMember(key, readMetadata(found.get(key) ?? {}).resourceVersion);
     }
   }
 
@@ -172,7 +196,7 @@ export class Shards {
 
   #lease(name: string): Lease {
     const { cluster, clock, namespace, identity, ownerReferences } = this.#options;
-    const labels = { [LABEL]: this.#options.name };
+    const labels = { [LABEL]: this.#options.name, [COUNT_LABEL]: String(this.#options.count) };
     return new Lease({ cluster, clock, namespace, name, identity, times: SHARD_TIMES, labels, ownerReferences });
   }
 
