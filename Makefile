@@ -3,7 +3,7 @@ export PATH := $(CURDIR)/node_modules/.bin:$(PATH)
 sources := $(shell find src -name '*.ts' ! -name '*.test.ts' 2>/dev/null)
 
 .PHONY: demo test test-real real-control-plane build capture sandbox clean
-.PHONY: image image-push release test-shipping site FORCE
+.PHONY: image image-push release test-shipping test-install site FORCE
 
 # Assesses the example cluster dump at a fixed time. Exit code 1 (unhealthy objects) is expected.
 demo: dist/convoy.cjs
@@ -48,6 +48,10 @@ release: node_modules/.installed
 # Builds a release twice, compares the results, and runs the image and the CLI archives.
 test-shipping: node_modules/.installed
 	@vitest run --config vitest.shipping.config.ts
+
+# Needs root and Go: follows docs/install.md on a real control plane, with the chart's pods running the image.
+test-install: dist/convoy.cjs
+	@sh scripts/test-install.sh
 
 # Writes the documentation site to dist/site. Fails on dead links and anchors.
 site: node_modules/.installed site/node_modules/.installed

@@ -11,7 +11,7 @@ export default defineConfig({
       'bench/**/*.test.ts',
     ],
     // They need Go or apt: see vitest.real.config.ts and vitest.shipping.config.ts.
-    exclude: [...configDefaults.exclude, 'test/real-control-plane/**', 'test/shipping/**'],
+    exclude: [...configDefaults.exclude, 'test/real-control-plane/**', 'test/shipping/**', 'test/install/**'],
     reporters: ['default', new CountReporter()],
     testTimeout: 60_000,
   },

@@ -45,8 +45,6 @@ read -r line <"$folder/ready" || { echo 'release-steps: the sandbox did not star
 echo "$line"
 printf '$ convoy install --only crds | kubectl apply --server-side -f -\n'
 "$convoy" install --only crds | "$kubectl" apply --server-side -f -
-printf '$ convoy install --only rules | kubectl apply --server-side -f -\n'
-"$convoy" install --only rules | "$kubectl" apply --server-side -f - | tail -n 1
 printf '$ convoy operator &\n'
 "$convoy" operator --no-aggregated-api --health-bind-address 127.0.0.1:0 2>"$folder/operator.log" &
 started+=($!)
