@@ -74,6 +74,8 @@ it.each([
   ],
   ['argocd', 'sourceType: Helm', 'resources: [{group: argoproj.io, kind: Application}]', 'hand over those instead'],
   ['argocd', 'type: RollingSync', '$&\n    deletionOrder: Reverse', 'remove it before you delete the ApplicationSet'],
+  ['argocd', 'user: shop}', 'user: null}', 'spec.sources[0].helm: `kubectl apply` drops values that are null'],
+  ['argocd', 'https://example.com/values', 'secrets+age-import:///key.txt?values', 'and set spec.decryption'],
   ['flux', 'name: db,', 'name: db-857mh2h2h8,', 'spec.valuesFrom[0].name: in Git, omit the hash'],
   ['flux', 'wait: true', '', 'spec.wait: Ready waits for health'],
   ['flux', 'name: web,', 'name: flux-system,', 'spec.path: if it holds Flux itself'],
@@ -84,6 +86,21 @@ it.each([
   const { out, err } = await convert(tool, inputOf(tool).replace(before, after));
   expect(err).toContain(message);
   expect(out + err).not.toContain('hunter2');
+});
+
+it.each([
+  ['GitRepository', 'Revision', true],
+  ['GitRepository', 'ChartVersion', false],
+  ['HelmRepository', 'Revision', false],
+])('for a chart of a %s with the strategy %s, ignores the chart label: %s', async (kind, strategy, ignores) => {
+  const source = kind === 'GitRepository' ? 'name: shop, namespace: flux-system' : 'name: charts';
+  const input = inputOf('flux').replace(
+    /valuesFiles: .*/,
+    `reconcileStrategy: ${strategy}, sourceRef: {kind: ${kind}, ${source}}}`,
+  );
+  const { out } = await convert('flux', input, 'helmrelease/web');
+  expect(out).toContain('kind: Release');
+  expect(out.includes('helm.sh~1chart')).toBe(ignores);
 });
 
 it("doesn't take a RollingSync without `automated` for a manual sync", async () => {

@@ -1,7 +1,7 @@
 import { isMap, type JsonMap } from '../object/fields.ts';
 import { helmValues, type ParseYaml } from './argo-values.ts';
 import { compact, type Input } from './input.ts';
-import { ociChart, patchesOf, qualifiedRef, sourcePath } from './release-parts.ts';
+import { checkNulls, ociChart, patchesOf, qualifiedRef, sourcePath } from './release-parts.ts';
 
 export interface SourceOptions {
   /** Source types from the Application's status, such as `Helm`; empty if it has none. */
@@ -10,6 +10,8 @@ export interface SourceOptions {
 }
 
 const RANGE = /^[~^<>=]|\*|\|\||^v?\d+(\.\d+)?\.x$/;
+/** Matches the URL schemes of the helm-secrets plugin, such as `secrets+age-import://`. */
+const HELM_SECRETS = /^secrets(\+[\w-]+)?:\/\//;
 
 /** Converts a repository URL and a revision, which Argo CD resolves as a branch, tag, commit or range. */
 export function gitRepository(repoUrl: Input, revision: Input): JsonMap {
@@ -99,7 +101,7 @@ function helmOptions(helm: Input, sources: readonly Input[], { parseYaml }: Sour
     ...valueFiles(helm.at('valueFiles'), sources),
     ignoreMissingValueFiles: helm.at('ignoreMissingValueFiles').flag(),
     skipCrds: helm.at('skipCrds').flag(),
-    values: helmValues(helm, parseYaml),
+    values: checkNulls(helm, helmValues(helm, parseYaml)),
   });
 }
 
@@ -110,6 +112,10 @@ function valueFiles(files: Input, sources: readonly Input[]): JsonMap {
   const paths = files.items().flatMap((file) => {
     const inRepo = repo !== undefined && String(file.raw).startsWith(prefixOf(repo));
     const path = String(file.raw).slice(inRepo ? prefixOf(repo).length : 0);
+    if (HELM_SECRETS.test(path)) {
+      file.drop('list the file without the helm-secrets prefix, and set spec.decryption');
+      return [];
+    }
     if (/:\/\/|\*|\$(?!\{\{)/.test(path)) {
       file.drop('name a file beside the chart or in one other repository, without variables or wildcards');
       return [];

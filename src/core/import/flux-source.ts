@@ -17,6 +17,8 @@ interface Source {
 export class FluxSources {
   /** The specs that have been resolved. */
   readonly specs: Input[] = [];
+  /** The field, if any, that makes Flux append build metadata to the version of the chart. */
+  versionSuffixCause: Input | undefined;
   readonly #objects: readonly KubernetesObject[];
   readonly #namespace: string;
 
@@ -38,6 +40,7 @@ export class FluxSources {
     const source = this.#resolve(ref, ['OCIRepository', 'HelmChart']);
     const { spec } = source;
     if (source.kind === 'HelmChart') return this.chart(spec, source.namespace);
+    this.versionSuffixCause = ref;
     spec.at('layerSelector').at('mediaType').accept('application/vnd.cncf.helm.chart.content.v1.tar+gzip');
     spec.at('layerSelector').at('operation').accept('copy');
     const { url, chart } = ociChart(spec.at('url').requiredText());
@@ -58,6 +61,8 @@ export class FluxSources {
       .texts()
       .map((file) => `${inGit ? '/' : ''}${sourcePath(file)}`);
     if (files.length > 0) spec.at('valuesFiles').check("they override the chart's values.yaml instead of replacing it");
+    if (inGit && strategy.raw === 'Revision') this.versionSuffixCause = strategy;
+    else if (files.length > 0) this.versionSuffixCause = spec.at('valuesFiles');
     source.spec.at('type').accept('default', 'oci');
     return {
       chart: sourcePath(spec.at('chart').requiredText()) ?? '.',

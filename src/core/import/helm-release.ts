@@ -8,12 +8,24 @@ import {
   shortestInterval,
 } from './flux-common.ts';
 import { compact, type Input } from './input.ts';
-import { bounded, DEFAULT_HEALTH, type Draft, NAMESPACE_NOTE, patchesOf, releaseMetadata } from './release-parts.ts';
+import {
+  bounded,
+  checkNulls,
+  DEFAULT_HEALTH,
+  type Draft,
+  NAMESPACE_NOTE,
+  patchesOf,
+  releaseMetadata,
+} from './release-parts.ts';
 
 /** Helm's limit. Flux shortens longer names with a hash. */
 const MAX_RELEASE_NAME_LENGTH = 53;
 /** Matches the hash that a Kustomize generator appends to a name. */
 const GENERATED_NAME = /-[24-9bcdfghkmt]{10}$/;
+/** Paths of the label in which charts record their version: on objects, and in pod templates. */
+const CHART_LABEL_PATHS = ['', '/spec/template', '/spec/jobTemplate/spec/template'].map(
+  (parent) => `${parent}/metadata/labels/helm.sh~1chart`,
+);
 
 /** Converts a Flux HelmRelease. Throws NotConvertible. */
 export function convertHelmRelease(helmRelease: Input, options: FluxOptions): Draft {
@@ -35,7 +47,7 @@ export function convertHelmRelease(helmRelease: Input, options: FluxOptions): Dr
     releaseName: releaseNameOf(spec, name),
     skipCrds: skipsCrds(spec) || undefined,
     valuesFrom: spec.at('valuesFrom').items().map(valuesReference),
-    values: spec.at('values').map(),
+    values: checkNulls(spec.at('values'), spec.at('values').map()),
   };
   const converted = {
     source: { helm: compact(helm) },
@@ -51,7 +63,10 @@ export function convertHelmRelease(helmRelease: Input, options: FluxOptions): Dr
       interval: shortestInterval([spec, chart, ...sources.specs]),
       retryInterval: spec.at('upgrade').at('strategy').at('retryInterval').text(),
       timeout: spec.at('upgrade').at('timeout').text() ?? spec.at('timeout').text(),
-      drift: compact({ mode: driftMode(drift.at('mode')), ignore: ignoreRules(drift.at('ignore')) }),
+      drift: compact({
+        mode: driftMode(drift.at('mode')),
+        ignore: [...ignoreRules(drift.at('ignore')), ...chartLabelRules(sources.versionSuffixCause)],
+      }),
     }),
     healthAssessment: DEFAULT_HEALTH,
     remediation: remediationOf(spec),
@@ -62,6 +77,15 @@ export function convertHelmRelease(helmRelease: Input, options: FluxOptions): Dr
     metadata: releaseMetadata(helmRelease.at('metadata'), identity, `HelmRelease/${namespace}/${name}`),
     spec: { ...compact(converted) },
   };
+}
+
+/** Returns a drift exclusion that keeps the chart version that Flux has set, because a new label restarts pods. */
+function chartLabelRules(cause: Input | undefined): readonly JsonMap[] {
+  if (cause === undefined) return [];
+  cause.check(
+    'Flux adds a suffix to the chart version, so drift.ignore keeps the label helm.sh/chart; remove that rule with your next upgrade',
+  );
+  return [{ paths: CHART_LABEL_PATHS }];
 }
 
 function releaseNameOf(spec: Input, name: string): string {

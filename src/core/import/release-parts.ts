@@ -47,6 +47,16 @@ export function sourcePath(path: string | undefined): string | undefined {
   );
 }
 
+/** Returns the Helm values, and adds a note to `input` if they contain a null, which a client-side apply drops. */
+export function checkNulls(input: Input, values: JsonMap | undefined): JsonMap | undefined {
+  if (hasNull(values)) input.check('`kubectl apply` drops values that are null; add --server-side');
+  return values;
+}
+
+function hasNull(value: unknown): boolean {
+  return value === null || Object.values(asMap(value)).some(hasNull);
+}
+
 /** Converts Kustomize patches, which all three tools write alike. */
 export function patchesOf(patches: Input): readonly JsonMap[] {
   return patches.items().flatMap((one) => {

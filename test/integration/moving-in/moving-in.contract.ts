@@ -229,6 +229,22 @@ export function describeMovingIn(site: () => Site, scope: 'argocd' | 'all'): voi
         expect(await installed(user)).toEqual(before);
       });
 
+      it('keeps the chart version that Flux has extended by the commit', async () => {
+        const setUp = async (user: User) => {
+          await HELM_RELEASE.setUp(user);
+          await user.sh(
+            `kubectl patch helmrelease web -n shop --type merge -p '{"spec":{"chart":{"spec":{"reconcileStrategy":"Revision"}}}}'`,
+          );
+          // Not committed: only the installed chart has the suffix.
+          user.write('store/Chart.yaml', user.read('store/Chart.yaml').replace(/^version: .*/m, '$&+4f2c91aa03de'));
+        };
+        const user = await install(site(), 'suffix', { ...HELM_RELEASE, setUp });
+        const before = await installed(user);
+        expect(JSON.stringify(before)).toContain('_4f2c91aa03de');
+        await user.sh(guide('flux', 'sh')[0]);
+        expect(await installed(user)).toEqual(before);
+      });
+
       it("checks with the Release's permissions", async () => {
         const user = await install(site(), 'forbidden', ARGO);
         const withoutTenant = guide('argocd', 'sh')[0]?.replace(/.*/, 'kubectl create serviceaccount deployer -n shop');

@@ -46,12 +46,14 @@ spec:
 ---
 # HelmRelease shop/web → Release shop/web-chart
 #   check   spec.chart.spec.valuesFiles: they override the chart's values.yaml instead of replacing it
+#   check   spec.chart.spec.valuesFiles: Flux adds a suffix to the chart version, so drift.ignore keeps the label helm.sh/chart; remove that rule with your next upgrade
 #   dropped spec.driftDetection.ignore[1]: no counterpart; name the fields, and select objects by their exact group, kind, namespace or name
 #   dropped spec.test.enable: no counterpart; turn the tests into postSync hooks
 #   check   spec.install.createNamespace: on a new cluster, create the namespace first
 #   check   spec.install.remediation: a failed install is retried like an upgrade, and never uninstalled
 #   check   spec.upgrade.remediation.retries: set to 10, because it must be between 0 and 10
 #   dropped spec.upgrade.disableHooks: no counterpart
+#   check   spec.values: `kubectl apply` drops values that are null; add --server-side
 apiVersion: convoy.kumodo.io/v1alpha1
 kind: Release
 metadata:
@@ -98,6 +100,10 @@ spec:
         - kind: Deployment
           paths:
             - /spec/replicas
+        - paths:
+            - /metadata/labels/helm.sh~1chart
+            - /spec/template/metadata/labels/helm.sh~1chart
+            - /spec/jobTemplate/spec/template/metadata/labels/helm.sh~1chart
   healthAssessment:
     globalRuleSetSelector:
       matchLabels:
@@ -107,6 +113,7 @@ spec:
     rollback: true
 ---
 # HelmRelease shop/cache → Release shop/cache
+#   check   spec.chartRef: Flux adds a suffix to the chart version, so drift.ignore keeps the label helm.sh/chart; remove that rule with your next upgrade
 #   dropped OCIRepository shop/redis: spec.provider: no counterpart; put static credentials in a Secret, and set secretRef
 apiVersion: convoy.kumodo.io/v1alpha1
 kind: Release
@@ -130,6 +137,11 @@ spec:
   syncPolicy:
     drift:
       mode: Warn
+      ignore:
+        - paths:
+            - /metadata/labels/helm.sh~1chart
+            - /spec/template/metadata/labels/helm.sh~1chart
+            - /spec/jobTemplate/spec/template/metadata/labels/helm.sh~1chart
   healthAssessment:
     globalRuleSetSelector:
       matchLabels:

@@ -6,5 +6,5 @@ app.kubernetes.io/instance: {{ .Release.Name }}
 {{- define "store.labels" -}}
 {{ include "store.selector" . }}
 app.kubernetes.io/managed-by: {{ .Release.Service }}
-helm.sh/chart: {{ .Chart.Name }}-{{ .Chart.Version }}
+helm.sh/chart: {{ .Chart.Name }}-{{ .Chart.Version | replace "+" "_" }}
 {{- end }}
