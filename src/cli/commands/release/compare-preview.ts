@@ -4,6 +4,7 @@ import { errorMessage } from '../../../controllers/release/api-errors.ts';
 import type { InventoryEntry, Release } from '../../../core/api/index.ts';
 import { asString, field } from '../../../core/object/fields.ts';
 import type { ObjectRef } from '../../../core/object/kubernetes-object.ts';
+import { takeOverMode } from '../../../core/release/attempt/take-over.ts';
 import { entryKey } from '../../../core/release/inventory/index.ts';
 import { mayHaveExpired } from '../../../core/release/jobs.ts';
 import {
@@ -61,7 +62,9 @@ export async function comparePreview(
   const changes: ObjectChange[] = [];
   while (work.length > 0) changes.push(...(await Promise.all(work.splice(0, BATCH_SIZE).map((compare) => compare()))));
   const startsAttempt = isNewRender || changes.some(({ action }) => action !== 'none');
-  return startsAttempt ? [...changes, ...hooks.map(hookChange)] : changes;
+  const skipsHooks =
+    ['Check', 'Unchanged'].includes(takeOverMode(release) ?? '') && changes.every(({ action }) => action === 'adopt');
+  return startsAttempt && !skipsHooks ? [...changes, ...hooks.map(hookChange)] : changes;
 }
 
 function hookChange({ phase, object }: RenderedSubject['hooks'][number]): ObjectChange {

@@ -66,7 +66,7 @@ async function releaseInFile(
     throwUsageError(`${path} has no Release${name ? ` ${name}` : ''}`, hint);
   }
   if (others.length > 0)
-    throwUsageError(`${path} has ${others.length + 1} Releases`, 'select one by its name and file');
+    throwUsageError(`${path} has ${others.length + 1} Releases`, 'pass the name of one as an argument');
   return first.object;
 }
 
