@@ -288,6 +288,16 @@ describe('convoy release list', () => {
     );
   });
 
+  it('shortens commits unless the output is wide', async () => {
+    const revision = `main@sha1:${'a'.repeat(40)}`;
+    createRelease({
+      conditions: [condition('Ready', 'True', 'Succeeded', `applied ${revision}`)],
+      lastApplied: rendered(ONE, revision, 1),
+    });
+    expect((await env.run(['release', 'list'])).out).toMatch(/ main@sha1:a{12} .* applied main@sha1:a{12}\n$/);
+    expect((await env.run(['release', 'list', '-o', 'wide'])).out).toContain(`applied ${revision}`);
+  });
+
   it('explains how to install convoy if the CRD is missing', async () => {
     for (const own of OWN_KINDS) env.remove('CustomResourceDefinition', `${own.plural}.convoy.kumodo.io`);
     const { code, err } = await env.run(['release', 'list']);

@@ -8,8 +8,3 @@ export function fleetTable(header: readonly string[], rows: readonly (readonly (
   const cells = [header, ...rows].map((row) => columns.map((column) => plainLine(row[column] || '-')));
   return `${layOut(cells).join('\n')}\n`;
 }
-
-/** Shortens commits and digests to 12 digits. */
-export function shortHashes(text: string): string {
-  return text.replace(/\b([0-9a-f]{12})[0-9a-f]{28,52}\b/g, '$1');
-}

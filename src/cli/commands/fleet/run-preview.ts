@@ -10,11 +10,12 @@ import type { CommandContext } from '../../command-context.ts';
 import { EXIT } from '../../exit-code.ts';
 import type { ClusterFlags } from '../../options/cluster-flags.ts';
 import { parseValueOutput, printList } from '../../printers/print-value.ts';
+import { shortHashes } from '../../printers/short-hashes.ts';
 import { readObjects } from '../../read-inputs.ts';
 import { failWithProblems } from '../../terminal.ts';
 import { throwUsageError } from '../../usage-error.ts';
 import { type ClusterSession, withCluster } from '../with-cluster.ts';
-import { fleetTable, shortHashes } from './fleet-table.ts';
+import { fleetTable } from './fleet-table.ts';
 import { findFleet, parseFleet } from './read-fleet.ts';
 
 /** Raw flags of `fleet preview`. */

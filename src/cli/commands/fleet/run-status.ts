@@ -10,9 +10,10 @@ import { EXIT } from '../../exit-code.ts';
 import type { ClusterFlags } from '../../options/cluster-flags.ts';
 import { ageOf } from '../../printers/age.ts';
 import { parseValueOutput, printList, printValue } from '../../printers/print-value.ts';
+import { shortHashes } from '../../printers/short-hashes.ts';
 import { conditionOf, listObjects, parseRelease } from '../release/read-release.ts';
 import { withCluster } from '../with-cluster.ts';
-import { fleetTable, shortHashes } from './fleet-table.ts';
+import { fleetTable } from './fleet-table.ts';
 import { findFleet, listFleets, parseFleet } from './read-fleet.ts';
 
 /** Raw flags of `fleet list` and `fleet status`. */

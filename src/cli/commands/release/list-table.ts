@@ -1,6 +1,7 @@
 import { plainLine } from '../../../core/errors/index.ts';
 import type { KubernetesObject } from '../../../core/object/kubernetes-object.ts';
 import { ageOf } from '../../printers/age.ts';
+import { shortHashes } from '../../printers/short-hashes.ts';
 import { layOut } from '../../printers/table.ts';
 import { conditionOf, type FoundRelease, parseRelease } from './read-release.ts';
 
@@ -12,14 +13,17 @@ export interface ListStyle {
 function rowOf({ release }: FoundRelease, now: number, wide: boolean): readonly string[] {
   const { metadata, status } = release;
   const [ready, healthy] = [conditionOf(release, 'Ready'), conditionOf(release, 'Healthy')];
+  const shorten = (text: string) => (wide ? text : shortHashes(text));
   return [
     metadata.namespace,
     metadata.name,
     ready.status,
     healthy.reason === 'NotConfigured' ? '-' : healthy.status,
-    status.lastApplied?.revision ?? '-',
+    shorten(status.lastApplied?.revision ?? '-'),
     ageOf(metadata.creationTimestamp, now),
-    release.spec.suspend && !ready.message.startsWith('suspended') ? `suspended; ${ready.message}` : ready.message,
+    shorten(
+      release.spec.suspend && !ready.message.startsWith('suspended') ? `suspended; ${ready.message}` : ready.message,
+    ),
     ...(wide ? [healthy.message] : []),
   ].map(plainLine);
 }
