@@ -5,8 +5,10 @@ import { load } from 'js-yaml';
 import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { applyObjects } from '../../../src/apps/demo/apply-objects.ts';
 import { nodeClock } from '../../../src/apps/node-clock.ts';
+import { API_VERSION } from '../../../src/core/api/index.ts';
 import { asList, asMap, field, fieldAt } from '../../../src/core/object/fields.ts';
 import { readMetadata } from '../../../src/core/object/metadata.ts';
+import { TAKE_OVER } from '../../../src/core/release/names.ts';
 import { runSandbox } from '../running-sandbox.ts';
 import {
   ARGO,
@@ -171,6 +173,40 @@ export function describeMovingIn(site: () => Site, scope: 'argocd' | 'all'): voi
         await user.sh(lines.slice(2).join('\n'));
         expect(await installed(user)).toEqual(before);
         expect((await user.convoy('import hand-back web -n shop')).err).toContain('would recreate it');
+      });
+
+      it('waits for a Release of a later wave', async () => {
+        const user = await userOf(site(), 'waves');
+        const config = (name: string) => ({
+          apiVersion: 'v1',
+          kind: 'ConfigMap',
+          metadata: { name, namespace: user.namespace },
+        });
+        const name = `$\{{ name }}`;
+        const spec = {
+          generators: [{ list: [{ name: 'first' }, { name: 'second' }] }],
+          waves: [{ name: 'canary', selector: { matchLabels: { name: 'first' } }, soak: '3s' }],
+          template: {
+            metadata: { name, labels: { name }, annotations: { [TAKE_OVER]: 'Check' } },
+            spec: { source: { inline: { objects: [config(name)] } }, healthAssessment: {} },
+          },
+        };
+        await user.sh('convoy install --tenant shop | kubectl apply -f -');
+        await user.apply([
+          config('first'),
+          config('second'),
+          { ...config('all'), apiVersion: API_VERSION, kind: 'Fleet', spec },
+        ]);
+        await vi.waitFor(
+          async () => expect(JSON.stringify(await user.list('fleets'))).toContain('waiting for wave'),
+          POLL,
+        );
+        expect(await user.convoy('import hand-over second -n shop --timeout 1s')).toMatchObject({
+          code: 4,
+          err: expect.stringContaining('Fleet all has not created it yet: waiting for wave canary'),
+        });
+        expect((await user.convoy('import hand-over third -n shop')).err).toContain('not found');
+        expect(await user.sh('convoy import hand-over first second -n shop')).toContain('second has taken over');
       });
 
       it('checks again after a fix, and starts only one attempt', async () => {

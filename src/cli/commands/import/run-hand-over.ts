@@ -8,8 +8,9 @@ import type { CommandContext } from '../../command-context.ts';
 import { EXIT } from '../../exit-code.ts';
 import type { ClusterFlags } from '../../options/cluster-flags.ts';
 import { parseDuration } from '../../options/time.ts';
-import { conditionOf, findRelease } from '../release/read-release.ts';
+import { conditionOf } from '../release/read-release.ts';
 import { type ClusterSession, withCluster } from '../with-cluster.ts';
+import { findGeneratedRelease } from './find-generated-release.ts';
 import { MovingRelease } from './moving-release.ts';
 import { listKind } from './read-tool-objects.ts';
 
@@ -26,7 +27,7 @@ export function runHandOver(names: readonly string[], flags: HandOverFlags, cont
   const limit = { timeout: parseDuration('--timeout', flags.timeout, COMMAND), text: flags.timeout };
   return withCluster(COMMAND, flags, context, async (session) => {
     for (const name of names) {
-      const moving = new MovingRelease(session, (await findRelease(session, name)).release, limit);
+      const moving = new MovingRelease(session, await findGeneratedRelease(session, name, limit), limit);
       await handOver(session, moving, flags.allowChanges === true);
       const { status, message } = conditionOf(moving.release, 'Ready');
       if (status !== 'True') {
