@@ -277,7 +277,11 @@ export function describeMovingIn(site: () => Site, scope: 'argocd' | 'all'): voi
         const user = await install(site(), 'suffix', { ...HELM_RELEASE, setUp });
         const before = await installed(user);
         expect(JSON.stringify(before)).toContain('_4f2c91aa03de');
-        await user.sh(guide('flux', 'sh')[0]);
+        // The label also enters a checksum of this chart, which only the user can name.
+        await expect(user.sh(guide('flux', 'sh')[0])).rejects.toThrow('would change in .spec.template');
+        const value = { paths: ['/spec/template/metadata/annotations/checksum~1service'] };
+        const patch = JSON.stringify([{ op: 'add', path: '/spec/syncPolicy/drift/ignore/-', value }]);
+        await user.sh(`kubectl patch release web -n shop --type json -p '${patch}'\nconvoy ${HAND_OVER}`);
         expect(await installed(user)).toEqual(before);
       });
 
