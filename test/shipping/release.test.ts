@@ -4,7 +4,7 @@ import { load, loadAll } from 'js-yaml';
 import { describe, expect, inject, it } from 'vitest';
 import { buildImage } from '../../scripts/build-image.ts';
 import { sha256 } from '../../scripts/release/files.ts';
-import { ROOT, run } from '../../scripts/release/run.ts';
+import { run } from '../../scripts/release/run.ts';
 import type { Component } from '../../scripts/release/sbom.ts';
 import { hostArchitecture, readSettings } from '../../scripts/release/settings.ts';
 
@@ -36,8 +36,11 @@ describe('a release', () => {
 describe('install.yaml', () => {
   it('starts with the objects of crds.yaml, which has every CRD', () => {
     const crds = loadAll(read('crds.yaml'));
-    expect(crds).toHaveLength(readdirSync(join(ROOT, 'deploy', 'crds')).length);
-    expect(loadAll(read('install.yaml')).slice(0, crds.length)).toEqual(crds);
+    const objects = loadAll(read('install.yaml'));
+    expect(objects.slice(0, crds.length)).toEqual(crds);
+    const crd = expect.objectContaining({ kind: 'CustomResourceDefinition' });
+    expect(crds).toContainEqual(crd);
+    expect(objects.slice(crds.length)).not.toContainEqual(crd);
   });
 
   it('names the released image', () => {
