@@ -82,7 +82,7 @@ export class Shards {
     const heartbeat = isElection ? undefined : this.#heartbeat(signal);
     const stopped = aborted(signal);
     while (!signal.aborted) {
-      await this.#reportErrors(() => this.#balance(signal, work));
+      await this.#reportErrors(() => this.#balance(signal, work), signal);
       const term = isElection ? this.#terms.get(0) : undefined;
       if (term !== undefined) await Promise.race([term.ended, stopped]);
       // Twice per retry period, to notice a dead replica in time.
@@ -205,11 +205,12 @@ export class Shards {
     return { clock, lease, times: SHARD_TIMES, ...(onError && { onError }) };
   }
 
-  async #reportErrors(call: () => Promise<unknown>): Promise<void> {
+  /** Reports the error of a call, unless `signal` has cancelled it. */
+  async #reportErrors(call: () => Promise<unknown>, signal?: AbortSignal): Promise<void> {
     try {
       await call();
     } catch (error) {
-      this.#options.onError?.(asError(error));
+      if (!signal?.aborted) this.#options.onError?.(asError(error));
     }
   }
 }

@@ -3,6 +3,7 @@ rule_files: [../../deploy/chart/files/alerts.yaml]
 evaluation_interval: 1m
 tests:
   - name: an unhealthy Release fires once for two replicas, although its reason changes
+    interval: 1m
     input_series:
       - {series: 'convoy_build_info{pod="a"}', values: 1x40}
       - {series: 'convoy_release_info{pod="a",namespace="shop",name="web",healthy="False",ready="True",reason="Progressing",suspended="false"}', values: 1x9 stale}
@@ -23,6 +24,7 @@ tests:
               description: Release shop/web has been unhealthy for 15 minutes. For the cause, run `convoy release health web -n shop`.
 
   - name: a Release that isn't ready fires unless it is suspended
+    interval: 1m
     input_series:
       - {series: 'convoy_build_info{pod="a"}', values: 1x40}
       - {series: 'convoy_release_info{namespace="shop",name="web",healthy="True",ready="Unknown",suspended="false"}', values: 1x40}
@@ -34,6 +36,7 @@ tests:
         exp_samples: [{labels: '{alertname="ConvoyReleaseNotReady",alertstate="firing",severity="warning",namespace="shop",name="web"}', value: 1}]
 
   - name: the operator is down once its last replica is
+    interval: 1m
     input_series:
       - {series: 'convoy_build_info{pod="a"}', values: 1 stale}
       - {series: 'convoy_build_info{pod="b"}', values: 1x9 stale}
@@ -44,6 +47,7 @@ tests:
         exp_samples: [{labels: '{alertname="ConvoyDown",alertstate="firing",severity="critical"}', value: 1}]
 
   - name: a queue without reconciles is stuck, and a busy or empty one isn't
+    interval: 1m
     input_series:
       - {series: 'convoy_build_info{pod="a"}', values: 1x20}
       - {series: 'convoy_workqueue_depth{pod="a",name="release"}', values: 3x20}
@@ -57,6 +61,7 @@ tests:
         exp_samples: [{labels: '{alertname="ConvoyStuck",alertstate="firing",severity="critical",pod="a",controller="release"}', value: 1}]
 
   - name: a rule that fails at every assessment fires, and a single error doesn't
+    interval: 1m
     input_series:
       - {series: 'convoy_build_info{pod="a"}', values: 1x20}
       - {series: 'convoy_rule_errors_total{ruleset="mine",rule="always"}', values: 0 1x4 2x4 3x4 4x4}
@@ -68,6 +73,7 @@ tests:
         exp_samples: [{labels: '{alertname="ConvoyRuleErrors",alertstate="firing",severity="warning",ruleset="mine",rule="always"}', value: 1}]
 
   - name: a cluster is unreachable if any replica says so
+    interval: 1m
     input_series:
       - {series: 'convoy_build_info{pod="a"}', values: 1x20}
       - {series: 'convoy_cluster_reachable{pod="a",cluster="home"}', values: 1x20}
@@ -80,6 +86,7 @@ tests:
         exp_samples: [{labels: '{alertname="ConvoyClusterUnreachable",alertstate="firing",severity="warning",cluster="shop/prod"}', value: 1}]
 
   - name: verdicts are slow if a tenth take over 5 seconds
+    interval: 1m
     input_series:
       - {series: 'convoy_build_info{pod="a"}', values: 1x20}
       - {series: 'convoy_verdict_latency_seconds_bucket{le="5"}', values: 0+9x20}

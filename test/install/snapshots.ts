@@ -7,23 +7,28 @@ import type { Cluster, ListOptions } from '../../src/ports/cluster.ts';
 import type { TestCluster } from './test-cluster.ts';
 
 /** Returns the resourceVersions of the objects of every kind but Events, by display name. */
-async function versions(admin: Cluster, options: ListOptions = {}): Promise<Readonly<Record<string, string>>> {
+async function versions(
+  admin: Cluster,
+  namespace = '',
+  options: ListOptions = {},
+): Promise<Readonly<Record<string, string>>> {
   admin.discovery.invalidate();
   const types = (await admin.discovery.all()).filter(
-    ({ verbs, kind }) => verbs.includes('list') && kind !== 'Event' && kind !== 'ComponentStatus',
+    ({ verbs, kind, namespaced }) =>
+      verbs.includes('list') && (namespace === '' || namespaced) && kind !== 'Event' && kind !== 'ComponentStatus',
   );
   const found: Record<string, string> = {};
   for (const type of types) {
-    const { items } = await admin.list({ type, namespace: '' }, { ...options, as: 'metadata' });
+    const { items } = await admin.list({ type, namespace }, { ...options, as: 'metadata' });
     for (const metadata of items.map(readMetadata))
       found[displayName({ kind: type.kind, ...metadata })] = metadata.resourceVersion;
   }
   return found;
 }
 
-/** Returns the resourceVersions of the objects that Releases have applied. */
+/** Returns the resourceVersions of the objects that Releases have applied in the namespace shop. */
 export function workloads({ admin }: TestCluster): Promise<Readonly<Record<string, string>>> {
-  return versions(admin, { labelSelector: RELEASE_LABEL });
+  return versions(admin, 'shop', { labelSelector: RELEASE_LABEL });
 }
 
 /** Returns all objects that have "convoy" in their name or namespace. */

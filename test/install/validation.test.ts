@@ -43,7 +43,7 @@ it.each([28, 29, 30, 31, 32, 33, 34, 35, 36, 37])('the chart is valid for Kubern
     `--kubernetes-version=1.${minor}`,
     file,
   );
-  expect(report.match(/Validated/g), report).toHaveLength(builtIn.length);
+  expect(report.match(/passed for resource/g), report).toHaveLength(builtIn.length);
 });
 
 it('the alerts are valid, and fire as alerts.test.yaml expects', async () => {
