@@ -10,7 +10,7 @@ export interface RuleLimits {
   /** CPU time (ms) for compiling all rules of a set. */
   readonly compile: number;
   /**
-   * Timeout (ms) for one rule on one object, or for compiling one expression. Regular expressions can be slow despite a
+   * CPU time (ms) for one rule on one object, or for compiling one expression. Regular expressions can be slow despite a
    * low CEL cost.
    */
   readonly rule: number;

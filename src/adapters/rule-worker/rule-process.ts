@@ -1,8 +1,13 @@
 import { type ChildProcess, spawn } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 import type { Message, Request, Response } from './protocol.ts';
 
 /** Timeout (ms) for starting the process. */
 const START_TIMEOUT = 60_000;
+/** Time (ms) after which a request times out although the process hasn't used its CPU time. */
+const MAX_STARVATION = 30_000;
+/** Linux reports CPU time in units of 10 ms (USER_HZ). */
+const TICK = 10;
 /**
  * Executes its arguments with core dumps disabled: a full heap aborts the process, so tenants could fill the disk. The
  * priority isn't lowered, because a rule that waits for the CPU would look slow.
@@ -55,13 +60,17 @@ export class RuleProcess {
     this.ready = this.#start();
   }
 
-  /** Sends a request with a timeout of `limit` ms. Rejects if the process exits without exceeding a limit. */
+  /** Sends a request with a limit of `limit` ms of CPU time. Rejects if the process exits without exceeding a limit. */
   async request<R extends Request>(request: R, limit: number): Promise<Reply<R>> {
     this.#position = 0;
     const reply = this.#reply<R>();
+    const before = this.#cpuTime();
     // A busy operator is slow to send a large object. That time doesn't count against the rule.
     await this.#within(START_TIMEOUT, Promise.race([reply, this.#send(request)]));
-    return this.#within(limit, reply);
+    const deadline = performance.now() + MAX_STARVATION;
+    // On a busy node, or under a CPU limit, the process may not have run for most of the time.
+    const remaining = (): number => Math.min(limit - (this.#cpuTime() - before), deadline - performance.now());
+    return this.#within(limit, reply, remaining);
   }
 
   kill(): void {
@@ -87,13 +96,34 @@ export class RuleProcess {
     });
   }
 
-  /** Kills the process if the promise doesn't settle within `limit` ms. */
-  #within<T>(limit: number, promise: Promise<T>): Promise<T> {
-    const timer = setTimeout(() => {
-      this.#timedOut = true;
-      this.kill();
-    }, limit).unref();
+  /** Kills the process if the promise doesn't settle within `limit` ms, and then the ms that `remaining` returns. */
+  #within<T>(limit: number, promise: Promise<T>, remaining = (): number => 0): Promise<T> {
+    const expire = (): void => {
+      const ms = remaining();
+      if (ms > 0) timer = setTimeout(expire, Math.max(ms, TICK)).unref();
+      else {
+        this.#timedOut = true;
+        this.kill();
+      }
+    };
+    let timer = setTimeout(expire, limit).unref();
     return promise.finally(() => clearTimeout(timer));
+  }
+
+  /** Returns the CPU time (ms) of the process's main thread, or NaN without /proc, which leaves only the elapsed time. */
+  #cpuTime(): number {
+    const { pid } = this.#child;
+    try {
+      const stat = readFileSync(`/proc/${pid}/task/${pid}/stat`, 'utf8');
+      // utime and stime are the 12th and 13th field after the command's name.
+      const [user, system] = stat
+        .slice(stat.lastIndexOf(') ') + 2)
+        .split(' ')
+        .slice(11);
+      return (Number(user) + Number(system)) * TICK;
+    } catch {
+      return Number.NaN;
+    }
   }
 
   #close(reason: string): void {

@@ -137,6 +137,20 @@ describe('a rule worker', () => {
     });
   });
 
+  it.skipIf(process.platform !== 'linux')('does not count the time in which the process did not run', async () => {
+    const stall = 'Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 600);';
+    await withProgram(
+      `process.on('message', () => { ${stall} process.send({ answer: 'done' }); });`,
+      async (command) => {
+        const rules = new RuleProcess(command, 64);
+        await rules.ready;
+        const reply = await rules.request({ kind: 'run', run: { object: {}, now: 0, rules: [], related: [] } }, 200);
+        rules.kill();
+        expect(reply).toEqual({ answer: 'done' });
+      },
+    );
+  });
+
   it('does not leave a process behind when the operator is killed', async () => {
     const [node, ...args] = COMMAND;
     const child = spawn(node, args, { stdio: ['ignore', 'ignore', 'ignore', 'ipc'] });
