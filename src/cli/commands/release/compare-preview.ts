@@ -4,6 +4,7 @@ import { errorMessage } from '../../../controllers/release/api-errors.ts';
 import type { InventoryEntry, Release } from '../../../core/api/index.ts';
 import { asString, field } from '../../../core/object/fields.ts';
 import type { ObjectRef } from '../../../core/object/kubernetes-object.ts';
+import { mapInBatches } from '../../../core/object/map-in-batches.ts';
 import { takeOverMode } from '../../../core/release/attempt/take-over.ts';
 import { entryKey } from '../../../core/release/inventory/index.ts';
 import { mayHaveExpired } from '../../../core/release/jobs.ts';
@@ -28,7 +29,7 @@ interface Comparison {
   readonly release: Release;
   readonly liveSecrets: boolean;
   /** Reports whether the render contains the Namespace or the CRD of an object. */
-  readonly isPrepared: (ref: ObjectRef) => boolean;
+  readonly hasPrerequisite: (ref: ObjectRef) => boolean;
 }
 
 /** Returns what an attempt would do to each object, using reads and dry runs only. Throws TransportError. */
@@ -41,26 +42,22 @@ export async function comparePreview(
     readers: new ClusterDriftReaders(target, new AbortController().signal, 'Strict'),
     release,
     liveSecrets: live !== undefined && appliedSecretValues(live),
-    isPrepared: ({ namespace, group }) =>
+    hasPrerequisite: ({ namespace, group }) =>
       objects.some(({ ref: { kind, name } }) =>
         kind === 'Namespace' ? name === namespace : kind === 'CustomResourceDefinition' && name.endsWith(`.${group}`),
       ),
   };
   const known = new Map(entries.map((entry) => [entryKey(entry), entry]));
   const rendered = new Set(objects.map(({ ref }) => entryKey(ref)));
-  const work = [
-    ...objects
-      .filter(({ directives }) => directives.hooks.length === 0)
-      .map((one) => async () => ({
-        ...one.publicRef,
-        ...(await applyChange(comparison, one, known.get(entryKey(one.ref)))),
-      })),
-    ...entries
-      .filter((entry) => entry.hook === undefined && !rendered.has(entryKey(entry)))
-      .map((entry) => () => leftoverChange(comparison, entry)),
+  const applied = objects.filter(({ directives }) => directives.hooks.length === 0);
+  const leftovers = entries.filter((entry) => entry.hook === undefined && !rendered.has(entryKey(entry)));
+  const changes = [
+    ...(await mapInBatches(applied, BATCH_SIZE, async (one) => ({
+      ...one.publicRef,
+      ...(await applyChange(comparison, one, known.get(entryKey(one.ref)))),
+    }))),
+    ...(await mapInBatches(leftovers, BATCH_SIZE, (entry) => leftoverChange(comparison, entry))),
   ];
-  const changes: ObjectChange[] = [];
-  while (work.length > 0) changes.push(...(await Promise.all(work.splice(0, BATCH_SIZE).map((compare) => compare()))));
   const startsAttempt = isNewRender || changes.some(({ action }) => action !== 'none');
   const skipsHooks =
     ['Check', 'Unchanged'].includes(takeOverMode(release) ?? '') && changes.every(({ action }) => action === 'adopt');
@@ -83,7 +80,7 @@ async function applyChange(
     if (live !== undefined) return await updateChange(reader, one, live, comparison);
     if (entry !== undefined && mayHaveExpired(entry, one.object)) return { action: 'none' };
     const dryRun = reader.dryRun(one.object, true);
-    await (comparison.isPrepared(one.ref) ? ignoreNotFound(dryRun) : dryRun);
+    await (comparison.hasPrerequisite(one.ref) ? ignoreNotFound(dryRun) : dryRun);
     return { action: 'create', object: maskedObject(one) };
   } catch (error) {
     if (shouldRecreate(comparison, one, error))

@@ -1,4 +1,5 @@
 import { asTime } from '../../../core/object/fields.ts';
+import { mapInBatches } from '../../../core/object/map-in-batches.ts';
 import { readMetadata } from '../../../core/object/metadata.ts';
 import { isRetrying } from '../../../core/release/attempt/index.ts';
 import { isPrerequisite, type RenderObject } from '../../../core/release/index.ts';
@@ -100,13 +101,14 @@ async function validateAndApply(
   objects: readonly RenderObject[],
   batch: AppliedBatch,
 ): Promise<StepResult> {
-  const prepared = await inParallel(objects, (object) => prepare(context, object));
+  const prepared = await mapInBatches(objects, MAX_CONCURRENCY, (object) => prepare(context, object));
   const blocked = prepared.find((one) => one.kind !== 'ready');
   if (blocked !== undefined) return blocked.kind === 'failed' ? blocked : wait(POLL_INTERVAL);
   const ready = prepared.filter((one) => one.kind === 'ready');
   const affectsRunning = !isFirstInstall(context) || ready.some(({ live }) => live !== undefined);
   if (ready.length > 1 && affectsRunning) {
-    const refused = (await inParallel(ready, (one) => dryRun(context, one))).find((step) => step.kind === 'failed');
+    const dryRuns = await mapInBatches(ready, MAX_CONCURRENCY, (one) => dryRun(context, one));
+    const refused = dryRuns.find((step) => step.kind === 'failed');
     if (refused !== undefined) return refused;
   }
   for (const one of ready) {
@@ -137,20 +139,4 @@ function unapplied(context: ReconcileContext, stage: readonly RenderObject[]): r
     const entry = entries.get(entryKey(ref));
     return entry?.renderRef !== lastAttempted?.renderRef || (asTime(entry?.appliedAt) ?? 0) < begun;
   });
-}
-
-/** Maps items in concurrent batches, keeping their order. Throws the first error once its batch has settled. */
-async function inParallel<Item, Result>(
-  items: readonly Item[],
-  work: (item: Item) => Promise<Result>,
-): Promise<readonly Result[]> {
-  const results: Result[] = [];
-  for (let start = 0; start < items.length; start += MAX_CONCURRENCY) {
-    const settled = await Promise.allSettled(items.slice(start, start + MAX_CONCURRENCY).map(work));
-    for (const one of settled) {
-      if (one.status === 'rejected') throw one.reason;
-      results.push(one.value);
-    }
-  }
-  return results;
 }
