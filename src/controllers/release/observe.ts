@@ -16,6 +16,7 @@ import { entriesOfPlan, planOf, type Render, storedRender } from '../../core/rel
 import { entriesOf } from '../../core/release/inventory/index.ts';
 import { FETCH_REQUESTED, SYNC_REQUESTED } from '../../core/release/names.ts';
 import { sourceInputs } from '../../core/release/secret-values.ts';
+import { targetNamespaceOf } from '../../core/release/target-cluster.ts';
 import { inSlices } from '../../runtime/in-slices.ts';
 import { splitKey } from '../../runtime/object-key.ts';
 import { isInvalidName } from './api-errors.ts';
@@ -161,7 +162,7 @@ export async function renderOfRef(context: ReconcileContext, renderRef: string):
   const { cluster } = await context.target();
   const kinds = await kindLookup(cluster.discovery, objects);
   const render = await inSlices(
-    storedRender(objects, { namespace: context.targetNamespace, kinds, sha256: services.sha256 }),
+    storedRender(objects, { namespace: targetNamespaceOf(context.release), kinds, sha256: services.sha256 }),
   );
   if ('problems' in render) return undefined;
   cache.setRender(render);

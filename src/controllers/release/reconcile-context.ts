@@ -208,11 +208,6 @@ export class ReconcileContext {
     return canonicalJson(this.acceptedTarget ?? {}) !== canonicalJson(this.#release.status.target ?? {});
   }
 
-  /** Default namespace for rendered objects. */
-  get targetNamespace(): string {
-    return this.#release.spec.target?.namespace || this.#release.metadata.namespace;
-  }
-
   /** Whether the applied objects may contain Secret values anywhere, so that messages must not quote them. */
   get secretValues(): boolean {
     const renderRef = this.plan?.renderRef ?? this.#release.status.lastAttempted?.renderRef;

@@ -9,6 +9,11 @@ export function desiredTarget({ spec }: Pick<Release, 'spec'>): Target {
   return secretRef === undefined ? { type: 'Home' } : { type: 'Remote', secretRef };
 }
 
+/** Returns the namespace of the rendered objects that name none. */
+export function targetNamespaceOf({ metadata, spec }: Pick<Release, 'metadata' | 'spec'>): string {
+  return spec.target?.namespace || metadata.namespace;
+}
+
 /**
  * Returns the ClusterRef of a Release: its target cluster and the ServiceAccount to impersonate there. A changed
  * kubeconfig reference takes effect only once the release controller has accepted it in `status.target`.

@@ -2,6 +2,7 @@ import type { KubernetesObject } from '../../../core/object/kubernetes-object.ts
 import { plural } from '../../../core/object/text.ts';
 import { CONTROLLER_MANAGER, selectorOf } from '../../../core/release/index.ts';
 import { type FoundObject, rebuiltPages } from '../../../core/release/inventory/index.ts';
+import { targetNamespaceOf } from '../../../core/release/target-cluster.ts';
 import type { ResourceType } from '../../../ports/cluster.ts';
 import { ApiError, isForbidden } from '../../../ports/errors.ts';
 import { listAll } from '../../../runtime/list-all.ts';
@@ -45,7 +46,7 @@ async function objectsOnCluster(context: ReconcileContext): Promise<readonly Fou
 /** Returns the namespaces in which the Release is known to have objects. */
 async function namespacesOf(context: ReconcileContext): Promise<ReadonlySet<string>> {
   const { lastApplied, lastAttempted } = context.release.status;
-  const namespaces = new Set([context.targetNamespace]);
+  const namespaces = new Set([targetNamespaceOf(context.release)]);
   // Usually both are the same render. Load it once, because it may be large.
   for (const renderRef of new Set([lastApplied?.renderRef, lastAttempted?.renderRef])) {
     const render = renderRef === undefined ? undefined : await renderOfRef(context, renderRef);

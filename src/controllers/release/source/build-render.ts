@@ -4,6 +4,7 @@ import { truncateList } from '../../../core/object/text.ts';
 import { isUpgrade } from '../../../core/release/attempt/index.ts';
 import { problemText, type Render, type RenderProblem, renderOf } from '../../../core/release/index.ts';
 import { entriesOf } from '../../../core/release/inventory/index.ts';
+import { targetNamespaceOf } from '../../../core/release/target-cluster.ts';
 import { isStillEncrypted } from '../../../core/source/encrypted.ts';
 import { type RenderRequest, SourceError } from '../../../ports/renderer.ts';
 import { inSlices, mapInSlices } from '../../../runtime/in-slices.ts';
@@ -56,7 +57,7 @@ async function renderContent(
     cluster.discovery,
     documents.map(({ object }) => object),
   );
-  const options = { namespace: context.targetNamespace, kinds, sha256: context.services.sha256 };
+  const options = { namespace: targetNamespaceOf(context.release), kinds, sha256: context.services.sha256 };
   const holder = home ? { holder: context.release.metadata } : {};
   const render = await inSlices(renderOf(documents, { ...options, ...holder }));
   if (!('problems' in render)) return render;
@@ -112,7 +113,7 @@ export async function requestOf(
         kind: 'chart',
         artifact: content.artifact,
         releaseName: spec.source.helm?.releaseName ?? metadata.name,
-        namespace: context.targetNamespace,
+        namespace: targetNamespaceOf(context.release),
         values: content.values,
         valueFiles: content.inputs.valueFiles,
         subcharts: content.inputs.subcharts,

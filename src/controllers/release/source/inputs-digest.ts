@@ -1,5 +1,6 @@
 import { canonicalJson } from '../../../core/object/canonical-json.ts';
 import { SECRET_VALUES } from '../../../core/release/secret-values.ts';
+import { targetNamespaceOf } from '../../../core/release/target-cluster.ts';
 import { sourceInfo } from '../../../core/source/source-kinds.ts';
 import type { ReconcileContext } from '../reconcile-context.ts';
 import { holdsSecretValues, type SourceContent } from './source-content.ts';
@@ -10,13 +11,13 @@ import { holdsSecretValues, type SourceContent } from './source-content.ts';
  * inputs: upgrading the operator must not roll out anything.
  */
 export function inputsDigest(context: ReconcileContext, content: SourceContent): string {
-  const { release, services, targetNamespace } = context;
+  const { release, services } = context;
   const { source, kustomize, decryption } = release.spec;
   const chartInputs = content.kind === 'chart' ? content.inputs : undefined;
   const inputs = {
     content: contentOf(content),
     kustomize,
-    namespace: targetNamespace,
+    namespace: targetNamespaceOf(release),
     folder: sourceInfo(source)?.path,
     chart:
       source.helm === undefined ? undefined : [source.helm.chart, source.helm.releaseName ?? release.metadata.name],

@@ -37,7 +37,6 @@ export async function previewRender({ release, pages, tools, home, target, signa
     signal,
     sourceSignal: signal,
     services: { ...tools, home, sha256 },
-    targetNamespace: release.spec.target?.namespace || release.metadata.namespace,
     target: async () => ({ cluster: target, isHome: release.spec.target?.kubeConfig === undefined }),
   };
   const { render, revision, secretValues } = await readAndRender(context);

@@ -9,8 +9,7 @@ export type SourceTools = Pick<Services, 'fetcher' | 'renderer' | 'readValues'>;
 export type FetchSource = (source: RemoteSource, credentials: SourceCredentials) => Promise<Artifact>;
 
 /** What reading and rendering a source needs. Both a reconcile and a preview provide it. */
-export interface SourceContext
-  extends Pick<ReconcileContext, 'release' | 'pages' | 'targetNamespace' | 'signal' | 'sourceSignal'> {
+export interface SourceContext extends Pick<ReconcileContext, 'release' | 'pages' | 'signal' | 'sourceSignal'> {
   readonly services: SourceTools & Pick<Services, 'home' | 'sha256'>;
   /** Replaces secret values with placeholders. A preview prints this render, so every secret input must obey it. */
   readonly placeholders?: true;
