@@ -2,13 +2,13 @@ import type { KubernetesObject } from '../core/object/kubernetes-object.ts';
 import type { Clock } from '../ports/clock.ts';
 import { Semaphore } from './semaphore.ts';
 
-/** Time (ms) for which a response is kept. By then, informers normally have it. */
+/** Age (ms) at which the next write of any key evicts a response. By then, informers normally have it. */
 const RESPONSE_TTL = 1_000;
 
 /** Runs the writes that several controllers of a process make to one object in turn, so that they don't conflict. */
 export class WriteSerializer {
   readonly #clock: Pick<Clock, 'now'>;
-  readonly #turns = new Semaphore({ count: Number.POSITIVE_INFINITY, perGroup: 1 });
+  readonly #locks = new Semaphore({ count: Number.POSITIVE_INFINITY, perGroup: 1 });
   /** Oldest first. */
   readonly #responses = new Map<string, { readonly at: number; readonly object: KubernetesObject }>();
 
@@ -16,17 +16,17 @@ export class WriteSerializer {
     this.#clock = clock;
   }
 
-  /** Calls `write` once the earlier writes of the key have ended, with the last response if it is recent. */
+  /** Calls `write` once the earlier writes of the key have ended, with the last response unless it was evicted. */
   run(
     key: string,
     write: (last: KubernetesObject | undefined) => Promise<KubernetesObject>,
   ): Promise<KubernetesObject> {
-    const turn = async (): Promise<KubernetesObject> => {
+    const locked = async (): Promise<KubernetesObject> => {
       const object = await write(this.#responses.get(key)?.object);
       this.#remember(key, object);
       return object;
     };
-    return this.#turns.run(turn, { group: key });
+    return this.#locks.run(locked, { group: key });
   }
 
   #remember(key: string, object: KubernetesObject): void {

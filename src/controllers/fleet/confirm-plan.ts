@@ -14,7 +14,7 @@ interface Decision {
 }
 
 /** Returns the names of the Releases whose health may have allowed the plan's changes. */
-export function gatesOf({ spec }: Fleet, plan: FleetPlan): readonly string[] {
+export function readyReleasesOf({ spec }: Fleet, plan: FleetPlan): readonly string[] {
   if (!spec.waves?.length && plan.deletions.length === 0) return [];
   return plan.rows.filter(({ state }) => state === 'Ready').map(({ name }) => name);
 }
@@ -31,8 +31,8 @@ export async function confirmPlan(
   const { namespace, name, uid, generation } = fleet.metadata;
   const latest = readMetadata(await cluster.get({ type: FLEETS, namespace, name }, { signal }));
   if (latest.uid !== uid || latest.generation !== generation) return false;
-  const gates = gatesOf(fleet, plan);
-  if (gates.length === 0) return true;
+  const ready = readyReleasesOf(fleet, plan);
+  if (ready.length === 0) return true;
   const options = {
     labelSelector: `${FLEET_LABEL}=${name}`,
     as: 'metadata',
@@ -40,9 +40,9 @@ export async function confirmPlan(
     signal,
   } as const;
   const listed = byName((await listAll(cluster, { type: RELEASES, namespace }, options)).items);
-  return gates.every((gate) => versionOf(listed, gate) === versionOf(live, gate));
+  return ready.every((one) => resourceVersionOf(listed, one) === resourceVersionOf(live, one));
 }
 
-function versionOf(releases: LiveReleases, name: string): unknown {
+function resourceVersionOf(releases: LiveReleases, name: string): unknown {
   return metadataOf(releases.get(name) ?? {})['resourceVersion'];
 }

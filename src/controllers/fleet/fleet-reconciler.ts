@@ -14,7 +14,7 @@ import { DONE, type Reconciler, type Result, TerminalError } from '../../runtime
 import type { ObjectReader } from '../../runtime/indexer.ts';
 import { metadataOf, splitKey } from '../../runtime/object-key.ts';
 import type { Ownership } from '../../runtime/ownership.ts';
-import { confirmPlan, gatesOf } from './confirm-plan.ts';
+import { confirmPlan, readyReleasesOf } from './confirm-plan.ts';
 import { planFleet } from './generate.ts';
 import { GeneratorCache, type GeneratorCacheOptions, RETRY_DELAY } from './generator-cache.ts';
 import { FIELD_MANAGER, isRejection, writeRelease } from './write-release.ts';
@@ -40,7 +40,7 @@ interface Change {
   perform(): Promise<boolean>;
 }
 
-/** The result of a reconcile whose inputs were out of date. */
+/** Requeue after a reconcile whose inputs were out of date. */
 const STALE: Result = { kind: 'after', ms: SECOND };
 /** Time (ms) that the observer gets to update Healthy conditions from before a restart or a failover. */
 const REASSESSMENT_DELAY = 30 * SECOND;
@@ -128,7 +128,7 @@ export class FleetReconciler implements Reconciler<string> {
     const { clock, cluster } = this.#options;
     if (plan.writes.length === 0 && plan.deletions.length === 0) return undefined;
     const ms = (this.#resumeAt.get(key) ?? 0) - clock.now();
-    if (ms > 0 && gatesOf(fleet, plan).length > 0) return { kind: 'after', ms };
+    if (ms > 0 && readyReleasesOf(fleet, plan).length > 0) return { kind: 'after', ms };
     return (await confirmPlan(cluster, { fleet, plan, live }, signal)) ? undefined : STALE;
   }
 

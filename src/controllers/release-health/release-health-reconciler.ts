@@ -164,7 +164,7 @@ export class ReleaseHealthReconciler implements Reconciler<string> {
     const hooksOnly = !isConfigured(release) || problem !== undefined || release.metadata.deletionTimestamp !== '';
     if (hooksOnly && !entries.some(isRunningHook)) {
       this.#options.objects.unsubscribe(observed.key);
-      return { results: NO_RESULTS, problem: problem };
+      return { results: NO_RESULTS, problem };
     }
     const cluster = await this.#connect(context);
     if ('reason' in cluster) return { results: NO_RESULTS, problem: problem ?? cluster };
@@ -174,7 +174,7 @@ export class ReleaseHealthReconciler implements Reconciler<string> {
     const rules = this.#options.rules.none;
     const hooks = wanted.filter((entry) => hookNeedsRead(entry, rules));
     const found = await this.#assessOnCluster(context, cluster, hooks, { rules, now, failFast: false });
-    return 'later' in found ? found : { ...found, problem: problem };
+    return 'later' in found ? found : { ...found, problem };
   }
 
   /** Returns the assessment policy, or the problem that prevents an assessment. */

@@ -95,7 +95,7 @@ export async function applyObject(
   // The response may be lost although the object changes.
   context.baselines.forget(entryKey(rendered.ref));
   try {
-    if (live !== undefined && !(await takeOver(context, rendered, object, live))) {
+    if (live !== undefined && !(await transferFields(context, rendered, object, live))) {
       return wait(CONFLICT_RETRY_DELAY);
     }
     // Another Release may have created the object since it was read.
@@ -130,7 +130,7 @@ function apply(
  * Transfers to convoy the fields that the apply must be able to remove: those of former managers, and colliding ports.
  * Returns false if the object has changed since it was read.
  */
-async function takeOver(
+async function transferFields(
   context: ReconcileContext,
   rendered: RenderObject,
   object: KubernetesObject,
@@ -216,7 +216,7 @@ async function recreate(
   } catch (error) {
     // The old object is still terminating. Retry the wave.
     if (error instanceof ApiError && !isTransient(error) && (error.code === 409 || error.code === 422))
-      return wait(500);
+      return wait(CONFLICT_RETRY_DELAY);
     return failureAt(rendered.ref, error, context.secretValues);
   }
 }

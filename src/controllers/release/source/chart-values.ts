@@ -47,12 +47,12 @@ async function parseValues(
     return context.placeholders && kind === 'Secret' ? asMap(withPlaceholders(values)) : values;
   } catch (error) {
     context.sourceSignal.throwIfAborted();
-    const serverMessage = error instanceof Error ? error.message : 'they cannot be read';
+    const parserMessage = error instanceof Error ? error.message : 'they cannot be read';
     // The parser's message could quote a Secret's content as a key.
     const reason =
       kind === 'Secret'
-        ? `${/^line \d+/.exec(serverMessage)?.[0] ?? 'the text'} is not valid YAML; fix it there`
-        : serverMessage;
+        ? `${/^line \d+/.exec(parserMessage)?.[0] ?? 'the text'} is not valid YAML; fix it there`
+        : parserMessage;
     throw new SourceError(`the values in ${kind} ${name}, key ${key}: ${reason}`, 'retry', { cause: error });
   }
 }

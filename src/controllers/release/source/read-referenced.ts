@@ -16,13 +16,13 @@ interface SpecReference {
   readonly where: string;
 }
 
+/** Reads a ConfigMap or Secret, always from the Release's namespace. Throws a SourceError. */
 export async function readReferenced(context: SourceContext, reference: SpecReference): Promise<KubernetesObject>;
 export async function readReferenced(
   context: SourceContext,
   reference: SpecReference,
   optional: boolean,
 ): Promise<KubernetesObject | undefined>;
-/** Reads a ConfigMap or Secret, always from the Release's namespace. */
 export async function readReferenced(
   { services, release, signal }: SourceContext,
   { kind, name, where }: SpecReference,

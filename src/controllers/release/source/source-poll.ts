@@ -3,7 +3,7 @@ import type { SourceVersion } from '../../../ports/renderer.ts';
 import { pause } from '../../../runtime/pause.ts';
 
 export interface PollResult {
-  /** Sequence number, assigned when the poll starts. */
+  /** Orders the starts of all polls of the process. */
   readonly sequence: number;
   /** Unix ms. */
   readonly endedAt: number;

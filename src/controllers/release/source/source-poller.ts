@@ -32,7 +32,7 @@ export interface PollRequest {
 
 interface ReleaseState {
   metadata: Metadata;
-  /** Only a poll with a higher sequence number began after the Release last asked for the newest version. */
+  /** Sequence number of the last poll that began before the Release asked for the newest version. */
   requested: number;
   pollKey?: string | undefined;
   /** The result that the Release has read; undefined while it waits for one, or has been woken. */
