@@ -1,5 +1,6 @@
 import { symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
 import { expect, it } from 'vitest';
 import { FleetHarness, GIT, listOf, variable, WAVES } from './fleet-harness.fixture.ts';
 
@@ -93,6 +94,24 @@ it.each([
   const h = await FleetHarness.create(spec);
   expect(await h.step()).toEqual([]);
   expect(await h.ready()).toContain(message);
+});
+
+it('leaves time for other work while it expands a large template', async () => {
+  const h = await FleetHarness.create({
+    ...many(10),
+    defaults: { x: '' },
+    ...withValues({ x: variable('x').repeat(100_000) }),
+  });
+  let iterations = 0;
+  let isDone = false;
+  const step = h.step().finally(() => {
+    isDone = true;
+  });
+  for (; !isDone; iterations += 1) await setImmediate();
+  await step;
+  expect(await h.ready()).toContain('too large in total');
+  // Without pauses, the event loop turns once for each Release.
+  expect(iterations).toBeGreaterThan(100);
 });
 
 const digest = `sha256:${'d'.repeat(64)}`;

@@ -8,7 +8,7 @@ import { planRollout } from '../../core/fleet/plan-rollout.ts';
 import { canonicalJson } from '../../core/object/canonical-json.ts';
 import { ApiError } from '../../ports/errors.ts';
 import { SourceError } from '../../ports/renderer.ts';
-import { inSlices, mapInSlices } from '../../runtime/in-slices.ts';
+import { inThrottledSlices, mapSteps } from '../../runtime/in-slices.ts';
 import { sha256 } from '../../runtime/sha256.ts';
 import { FleetSources, type FleetSourcesOptions } from './fleet-sources.ts';
 import { listFolders } from './list-folders.ts';
@@ -33,18 +33,20 @@ export async function generate(
     if (found.length === 0) emptyGenerator ??= path;
     elements.push(...found);
   }
-  const expanded = await inSlices(expandTemplate(spec, elements));
+  const expanded = await inThrottledSlices(expandTemplate(spec, elements));
   const releases = spec.waves?.length ? await pinSources(expanded, sources) : expanded;
-  const members = await mapInSlices(releases, (one) => ({
-    ...one,
-    digest: sha256(canonicalJson([one.metadata, one.spec])).slice(-32),
-  }));
+  const members = await inThrottledSlices(
+    mapSteps(releases, (one) => ({
+      ...one,
+      digest: sha256(canonicalJson([one.metadata, one.spec])).slice(-32),
+    })),
+  );
   return { members, emptyGenerator };
 }
 
 /** Returns the plan for the generated Releases without blocking the event loop. */
 export function planFleet(fleet: Fleet, generated: Generated, live: LiveReleases, now: number): Promise<FleetPlan> {
-  return inSlices(planRollout(fleet, generated, live, now));
+  return inThrottledSlices(planRollout(fleet, generated, live, now));
 }
 
 /** Pins the sources, so that a new commit reaches a Release only as a change of its spec, which waves hold back. */
