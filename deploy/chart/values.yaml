@@ -57,6 +57,10 @@ monitoring:
     enabled: false
     # Labels by which Prometheus selects the PrometheusRule.
     labels: {}
+    # Names of alerts to leave out.
+    disabled: []
+    # Labels of every alert, for routing. They can override `severity`.
+    ruleLabels: {}
     # URL of an alert's runbook, with `%s` for the name of its page in docs/runbooks.
     runbookUrl: ''
   grafanaDashboard:
@@ -65,6 +69,8 @@ monitoring:
     # Labels by which the sidecar selects the ConfigMap.
     labels:
       grafana_dashboard: '1'
+    # Annotations of the ConfigMap, for example the folder.
+    annotations: {}
 k0rdent:
   # Deploys and verifies k0rdent services. Use it on the management cluster.
   enabled: false
@@ -127,6 +133,14 @@ topologySpreadConstraints:
       - pod-template-hash
 # Priority class of the pods.
 priorityClassName: ''
+podDisruptionBudget:
+  # Keeps one replica running during node drains, if there are several.
+  enabled: true
+serviceAccount:
+  # Annotations of the operator's ServiceAccount.
+  annotations: {}
+# More labels of all objects but the CRDs.
+commonLabels: {}
 # More labels of the pods.
 podLabels: {}
 # Annotations of the pods.

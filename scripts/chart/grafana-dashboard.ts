@@ -32,7 +32,7 @@ function graph(title: string, unit: string, queries: Panel['queries']): Panel {
 }
 
 const ROWS: Readonly<Record<string, readonly Panel[]>> = {
-  Fleet: [
+  Releases: [
     counter('Releases', releases('')),
     counter('Unhealthy', releases(', healthy="False"'), true),
     counter('Not ready', releases(', ready!="True", suspended="false"'), true),
@@ -51,7 +51,9 @@ const ROWS: Readonly<Record<string, readonly Panel[]>> = {
     },
     graph('Objects by state', 'short', { '{{state}}': 'max by (state) (convoy_release_resources)' }),
     graph('Attempts', 'ops', { '{{outcome}}': rate('convoy_attempts_total', 'outcome') }),
-    graph('Rule errors', 'ops', { '{{ruleset}}/{{rule}}': rate('convoy_rule_errors_total', 'ruleset, rule') }),
+    graph('Objects with rule errors', 'short', {
+      '{{ruleset}}/{{rule}}': 'max by (ruleset, rule) (convoy_rule_error_objects)',
+    }),
   ],
   Latency: [
     graph('Change to verdict', 's', {

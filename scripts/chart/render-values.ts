@@ -6,7 +6,7 @@ import { type Section, Value } from './values.ts';
 export function valuesYaml(section: Section): string {
   const entries = Object.entries(section).map(([key, entry]) =>
     entry instanceof Value
-      ? `# ${entry.description}\n${dump({ [key]: entry.fallback }, { noRefs: true })}`
+      ? `# ${entry.description}\n${dump({ [key]: entry.defaultValue }, { noRefs: true })}`
       : `${key}:\n${valuesYaml(entry).replace(/^(?=.)/gm, '  ')}`,
   );
   return entries.join('');
@@ -20,11 +20,11 @@ export function valuesSchema(values: Section): JsonMap {
   return { $schema: 'http://json-schema.org/draft-07/schema#', ...rest, properties: { ...properties, ...ofParent } };
 }
 
-/** Helm removes a key that is set to null, so a template would read a missing value unless the key is required. */
+/** Helm removes a key that is set to null. A missing list or map means an empty one, but other keys are required. */
 function sectionSchema(section: Section): JsonMap & { readonly properties: JsonMap } {
   const entries = Object.entries(section);
   const isRequired = (entry: Value | Section): boolean =>
-    !(entry instanceof Value) || typeof entry.fallback !== 'object';
+    !(entry instanceof Value) || typeof entry.defaultValue !== 'object';
   const properties = entries.map(([key, entry]) => [
     key,
     entry instanceof Value ? { description: entry.description, ...entry.schema } : sectionSchema(entry),
@@ -45,9 +45,9 @@ export function valuesTable(values: Section): string {
   const rows = (section: Section, prefix: string): readonly string[] =>
     Object.entries(section).flatMap(([key, entry]) => {
       if (!(entry instanceof Value)) return rows(entry, `${prefix}${key}.`);
-      const json = JSON.stringify(entry.fallback);
-      const fallback = json.length > MAX_DEFAULT_LENGTH ? 'see values.yaml' : `\`${json}\``;
-      return [`| \`${prefix}${key}\` | ${fallback} | ${entry.description} |`];
+      const json = JSON.stringify(entry.defaultValue);
+      const defaultValue = json.length > MAX_DEFAULT_LENGTH ? 'see values.yaml' : `\`${json}\``;
+      return [`| \`${prefix}${key}\` | ${defaultValue} | ${entry.description} |`];
     });
   return ['| Value | Default | Description |', '|---|---|---|', ...rows(values, '')].join('\n');
 }

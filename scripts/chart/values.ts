@@ -6,13 +6,13 @@ import { DEFAULT_SERVICE_ACCOUNT } from '../../src/cli/operator.ts';
 import type { JsonMap } from '../../src/core/object/fields.ts';
 
 export class Value {
-  readonly fallback: unknown;
+  readonly defaultValue: unknown;
   readonly description: string;
   /** JSON Schema, draft 7. */
   readonly schema: JsonMap;
 
-  constructor(fallback: unknown, description: string, schema: JsonMap) {
-    this.fallback = fallback;
+  constructor(defaultValue: unknown, description: string, schema: JsonMap) {
+    this.defaultValue = defaultValue;
     this.description = description;
     this.schema = schema;
   }
@@ -36,14 +36,14 @@ const NAME_PATTERN = '[a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?';
 const NAME = matching(`^${NAME_PATTERN}$`);
 const NAMED = { ...OBJECT, required: ['name'] };
 
-const flag = (fallback: boolean, description: string) => new Value(fallback, description, { type: 'boolean' });
-const text = (fallback: string, description: string, schema: JsonMap = STRING) =>
-  new Value(fallback, description, schema);
+const flag = (defaultValue: boolean, description: string) => new Value(defaultValue, description, { type: 'boolean' });
+const text = (defaultValue: string, description: string, schema: JsonMap = STRING) =>
+  new Value(defaultValue, description, schema);
 const choice = (values: readonly string[], description: string) => new Value(values[0], description, { enum: values });
-const list = (description: string, items: JsonMap = OBJECT, fallback: readonly unknown[] = []) =>
-  new Value(fallback, description, { type: 'array', items });
-const strings = (description: string, fallback: JsonMap = {}) =>
-  new Value(fallback, description, { ...OBJECT, additionalProperties: STRING });
+const list = (description: string, items: JsonMap = OBJECT, defaultValue: readonly unknown[] = []) =>
+  new Value(defaultValue, description, { type: 'array', items });
+const strings = (description: string, defaultValue: JsonMap = {}) =>
+  new Value(defaultValue, description, { ...OBJECT, additionalProperties: STRING });
 
 export const VALUES: Section = {
   image: {
@@ -106,6 +106,8 @@ export const VALUES: Section = {
     alerts: {
       enabled: flag(false, 'Creates a PrometheusRule with the alerts. Needs the Prometheus Operator.'),
       labels: strings('Labels by which Prometheus selects the PrometheusRule.'),
+      disabled: list('Names of alerts to leave out.', matching('^Convoy[A-Za-z]+$')),
+      ruleLabels: strings('Labels of every alert, for routing. They can override `severity`.'),
       runbookUrl: text(
         '',
         "URL of an alert's runbook, with `%s` for the name of its page in docs/runbooks.",
@@ -115,6 +117,7 @@ export const VALUES: Section = {
     grafanaDashboard: {
       enabled: flag(false, "Creates a ConfigMap with a dashboard, for Grafana's sidecar."),
       labels: strings('Labels by which the sidecar selects the ConfigMap.', { grafana_dashboard: '1' }),
+      annotations: strings('Annotations of the ConfigMap, for example the folder.'),
     },
   },
   k0rdent: {
@@ -161,6 +164,9 @@ export const VALUES: Section = {
   ),
   topologySpreadConstraints: list('Topology spread constraints of the pods.', OBJECT, SPREAD_OVER_NODES),
   priorityClassName: text('', 'Priority class of the pods.'),
+  podDisruptionBudget: { enabled: flag(true, 'Keeps one replica running during node drains, if there are several.') },
+  serviceAccount: { annotations: strings("Annotations of the operator's ServiceAccount.") },
+  commonLabels: strings('More labels of all objects but the CRDs.'),
   podLabels: strings('More labels of the pods.'),
   podAnnotations: strings('Annotations of the pods.'),
   extraArgs: list('More flags of `convoy operator`, such as `--log-level=debug`.', STRING),

@@ -8,8 +8,6 @@ import { inTemporaryFolder } from './files.ts';
 import { BuildError, ROOT, run } from './run.ts';
 import { hostArchitecture, type Settings } from './settings.ts';
 
-const IMAGES_ANNOTATION = 'artifacthub.io/images';
-
 /**
  * Returns values.yaml with another `image.repository`. It edits the text, because `helm show values` prints the comments.
  *
@@ -21,12 +19,20 @@ export function withRepository(values: string, repository: string): string {
   return values.replace(pattern, (_, key: string) => `${key} ${JSON.stringify(repository)}`);
 }
 
-/** Returns Chart.yaml with the image that Artifact Hub lists and scans. */
-export function withImageAnnotation(text: string, image: string): string {
+/** Returns Chart.yaml with the image that Artifact Hub lists and scans, and with links to the source repository. */
+export function withAddresses(text: string, image: string, sourceUrl: string | undefined): string {
   // helm validates the file afterwards.
   const chart = load(text) as { annotations?: Record<string, string> };
-  const images = dump([{ name: 'convoy', image }]);
-  return dump({ ...chart, annotations: { ...chart.annotations, [IMAGES_ANNOTATION]: images } });
+  const links = [
+    { name: 'source', url: sourceUrl },
+    { name: 'support', url: `${sourceUrl}/issues` },
+  ];
+  const annotations = {
+    ...chart.annotations,
+    'artifacthub.io/images': dump([{ name: 'convoy', image }]),
+    ...(sourceUrl && { 'artifacthub.io/links': dump(links) }),
+  };
+  return dump({ ...chart, ...(sourceUrl && { home: sourceUrl, sources: [sourceUrl] }), annotations });
 }
 
 /** Returns the packaged chart. `helm package` stores the files' modification times, so its archive is written again. */
@@ -43,7 +49,7 @@ export async function packageChart(repository: string, settings: Settings): Prom
       writeFileSync(join(chart, name), change(readFileSync(join(chart, name), 'utf8')));
     edit('values.yaml', (text) => withRepository(text, repository));
     edit('README.md', (text) => text.replace(/(?<=^\| `image\.repository` \| `)[^`]*/m, JSON.stringify(repository)));
-    edit('Chart.yaml', (text) => withImageAnnotation(text, `${repository}:${version}`));
+    edit('Chart.yaml', (text) => withAddresses(text, `${repository}:${version}`, settings.sourceUrl));
     run(helm, ['package', chart, '--version', version, '--app-version', version, '--destination', folder]);
     return readFileSync(join(folder, `convoy-${version}.tgz`));
   });

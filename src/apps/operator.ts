@@ -28,7 +28,7 @@ import { childProcessCommand, RULE_PROCESS } from './child-process-command.ts';
 import { logDestination } from './log-destination.ts';
 import { nodeClock } from './node-clock.ts';
 import { httpProxy, openProcessSources } from './open-sources.ts';
-import type { OperatorDependencies } from './operator/operator-module.ts';
+import type { Instrument, OperatorDependencies } from './operator/operator-module.ts';
 import { operate } from './operator/run-operator.ts';
 import type { RecoveryConfig } from './recovery/recovery-config.ts';
 import { type RecoverySettings, readRecoverySettings } from './recovery/settings.ts';
@@ -47,7 +47,7 @@ function processEnvironment(): System {
 /** Returns a factory of target cluster clients that reads kubeconfigs from Secrets. */
 export function clusterClients(
   home: Cluster,
-  wrap: (cluster: Cluster) => Cluster,
+  wrap: Instrument,
   options: TargetClusterOptions,
   log: Logger,
 ): KubeConfigClients {
@@ -60,7 +60,7 @@ export function clusterClients(
     connect: async (kubeconfig, where) => {
       const choice = { insecureExec: insecureKubeconfigExec, blockList };
       const config = await clusterConfigOfSecret(kubeconfig, where, choice, processEnvironment());
-      return wrap(connect(config, log));
+      return wrap(connect(config, log), where.replace(/^Secret /, ''));
     },
   });
 }

@@ -40,8 +40,6 @@ interface CachedAccess {
 }
 
 interface OpenCluster extends SharedCluster {
-  /** `home`, or `namespace/name` of the kubeconfig's Secret. */
-  readonly name: string;
   /** By name. */
   readonly subscribers: Map<string, ClusterSubscriber>;
   /** Stops the probe. */
@@ -73,12 +71,6 @@ export class ClusterCache {
     return this.#clusters.get(key);
   }
 
-  /** Returns whether each cluster with a subscriber is reachable. After a kubeconfig changes, the newer client counts. */
-  reachability(): ReadonlyMap<string, boolean> {
-    const clusters = [...this.#clusters.values()];
-    return new Map(clusters.map(({ name, reachability }) => [name, reachability.problem === undefined]));
-  }
-
   /** Subscribes to the referenced cluster until `disconnect`. Throws the same errors as `ClusterClients.of`. */
   async connect(subscriber: ClusterSubscriber, ref: ClusterRef, signal: AbortSignal): Promise<ConnectedCluster> {
     const { name } = subscriber;
@@ -90,7 +82,7 @@ export class ClusterCache {
     const before = this.#connected.get(name);
     if (before?.access.key === access.key && before.access.actsAs === access.actsAs) return before;
     if (before !== undefined && before.access.key !== access.key) this.disconnect(name);
-    const shared = this.#clusters.get(access.key) ?? this.#open(access, ref);
+    const shared = this.#clusters.get(access.key) ?? this.#open(access);
     shared.subscribers.set(name, subscriber);
     const found = { shared, access };
     this.#connected.set(name, found);
@@ -125,12 +117,11 @@ export class ClusterCache {
     return access;
   }
 
-  #open({ key, reader }: ClusterAccess, { namespace, kubeConfig }: ClusterRef): OpenCluster {
+  #open({ key, reader }: ClusterAccess): OpenCluster {
     const subscribers = new Map<string, ClusterSubscriber>();
     const closed = new AbortController();
     const signal = AbortSignal.any([this.#signal, closed.signal]);
     const cluster = {
-      name: kubeConfig === undefined ? 'home' : `${namespace}/${kubeConfig.name}`,
       signal,
       key,
       reader,

@@ -156,6 +156,20 @@ describe.skipIf(helm === undefined)('the Helm chart', () => {
     expect(ingress.map((rule) => fieldAt(rule, 'from'))).toEqual([[{ podSelector: {} }], undefined]);
   });
 
+  it('leaves out disabled alerts, and labels the others and all objects', async () => {
+    const alerts = { enabled: true, disabled: ['ConvoyDown'], ruleLabels: { team: 'platform', severity: 'info' } };
+    const objects = await helmTemplate({
+      crds: { install: false },
+      commonLabels: { owner: 'us' },
+      monitoring: { alerts },
+    });
+    expect(objects.filter((object) => readMetadata(object).labels['owner'] !== 'us')).toEqual([]);
+    const [group] = asList(fieldAt(named(objects, 'PrometheusRule'), 'spec', 'groups'));
+    expect(asList(fieldAt(group, 'rules'))).toEqual(
+      Array(6).fill(expect.objectContaining({ alert: expect.not.stringMatching('Down'), labels: alerts.ruleLabels })),
+    );
+  });
+
   it('links every alert to a runbook that exists', async () => {
     const objects = await helmTemplate({
       monitoring: { alerts: { enabled: true, runbookUrl: 'https://docs/runbooks/%s.md' } },

@@ -60,12 +60,12 @@ tests:
         eval_time: 10m
         exp_samples: [{labels: '{alertname="ConvoyStuck",alertstate="firing",severity="critical",pod="a",controller="release"}', value: 1}]
 
-  - name: a rule that fails at every assessment fires, and a single error doesn't
+  - name: a rule that keeps failing fires, and one that is fixed doesn't
     interval: 1m
     input_series:
       - {series: 'convoy_build_info{pod="a"}', values: 1x20}
-      - {series: 'convoy_rule_errors_total{ruleset="mine",rule="always"}', values: 0 1x4 2x4 3x4 4x4}
-      - {series: 'convoy_rule_errors_total{ruleset="mine",rule="once"}', values: 0 1x19}
+      - {series: 'convoy_rule_error_objects{ruleset="mine",rule="always"}', values: _ 1x19}
+      - {series: 'convoy_rule_error_objects{ruleset="mine",rule="fixed"}', values: 1x4 stale}
     promql_expr_test:
       - {expr: *firing, eval_time: 10m, exp_samples: []}
       - expr: *firing

@@ -12,7 +12,7 @@ import { k0rdentCrds } from '../../src/sandbox/k0rdent/crds.ts';
 import { kubeconfig } from '../../src/sandbox/kubeconfig.ts';
 import { reportProvisioned, TEAM } from '../real-control-plane/installed-services.ts';
 import { API_SERVER_IP, portOf } from './pod-process.ts';
-import { convoyObjects, EMPTY_NAMESPACE } from './snapshots.ts';
+import { convoyObjects, EMPTY_NAMESPACE, operatorMetrics } from './snapshots.ts';
 import { commandsOf, startCluster, type TestCluster } from './test-cluster.ts';
 
 const OPERATOR = 'system:serviceaccount:convoy-system:convoy';
@@ -109,6 +109,15 @@ describe('by default', () => {
       source: { inline: { objects: [{ apiVersion: 'example.com/v1', kind: 'Widget', metadata: { name: 'a' } }] } },
     });
     await expect.poll(() => cluster.sh('convoy doctor -A')).toContain('add widgets.example.com to rbac.read');
+  });
+
+  it('a cluster that a Release has never reached is unreachable in the metrics', async () => {
+    const value = kubeconfig({ ...cluster.plane, url: `https://${API_SERVER_IP}:1` });
+    await cluster.apply([
+      { apiVersion: 'v1', kind: 'Secret', metadata: { name: 'gone', namespace: 'shop' }, stringData: { value } },
+    ]);
+    await applyRelease('shop', 'remote', { target: { kubeConfig: { secretRef: { name: 'gone' } } } });
+    await expect.poll(() => operatorMetrics(cluster)).toContain('convoy_cluster_reachable{cluster="shop/gone"} 0');
   });
 
   it('the operator restores a deleted rule set, and keeps an edited one', async () => {

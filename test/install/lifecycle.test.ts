@@ -6,7 +6,7 @@ import { CHART, CRD_FOLDER } from '../../scripts/generate-chart.ts';
 import { version } from '../../src/apps/version.ts';
 import { API_VERSION } from '../../src/core/api/index.ts';
 import type { KubernetesObject } from '../../src/core/object/kubernetes-object.ts';
-import { attempts, configMapApplies, convoyObjects, EMPTY_NAMESPACE, workloads } from './snapshots.ts';
+import { attempts, configMapApplies, convoyObjects, EMPTY_NAMESPACE, operatorMetrics, workloads } from './snapshots.ts';
 import { commandsOf, startCluster, type TestCluster } from './test-cluster.ts';
 
 const RELEASES = 100;
@@ -55,19 +55,14 @@ async function untilTakenOver(): Promise<void> {
   };
   // Sixteen shards and two members.
   await expect.poll(holders).toBe(18);
-  const pending = async () => {
-    const scrapes = [...cluster.kubelet.ready].map(({ pod }) =>
-      cluster.sh(
-        `ip netns exec ${pod.metadata.name} node -e "fetch('http://127.0.0.1:8080/metrics').then((r) => r.text()).then(console.log)"`,
-      ),
-    );
-    return (await Promise.all(scrapes)).join('').match(/^convoy_workqueue_(depth|running)\{name="release"\} [1-9].*/gm);
-  };
+  const pending = async () =>
+    (await operatorMetrics(cluster)).match(/^convoy_workqueue_(depth|running)\{name="release"\} [1-9].*/gm);
   await expect.poll(pending).toBeNull();
 }
 
 it('installs with kubectl in one step, lets Helm adopt that, and leaves nothing after `convoy uninstall`', async () => {
   expect(await cluster.sh(...guide('Install with kubectl'))).toContain('STATUS: deployed');
+  await cluster.sh(`${guide('Upgrade')[0]} --set replicas=1`);
   await expect(cluster.sh('convoy uninstall')).rejects.toThrow('nothing was deleted');
   await expect(cluster.sh('convoy uninstall -n other --yes')).rejects.toThrow('pass --namespace convoy-system');
   expect(await cluster.sh('convoy uninstall --yes')).toContain('run `helm uninstall convoy -n convoy-system`');
@@ -134,7 +129,7 @@ it('`helm uninstall` keeps Releases and workloads, and a new install continues w
 
 it('`convoy uninstall` after `helm uninstall` leaves nothing of convoy, and every workload', async () => {
   const [helmUninstall, convoyUninstall] = guide('Uninstall');
-  await cluster.sh(helmUninstall);
+  expect(await cluster.sh(helmUninstall, 'convoy doctor -A')).toContain('no operator is installed');
   await expect(cluster.sh('convoy uninstall --delete-workloads --yes')).rejects.toThrow('needs the operator');
   await cluster.sh(
     'kubectl -n shop patch release app-0 --type json -p \'[{"op": "add", "path": "/metadata/finalizers/-", "value": "example.com/hold"}]\'',

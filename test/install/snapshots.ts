@@ -58,3 +58,10 @@ export async function configMapApplies({ sh }: TestCluster): Promise<number> {
   );
   return (lines ?? []).reduce((sum, line) => sum + Number(line.split(' ').at(-1)), 0);
 }
+
+/** Returns the metrics of all ready pods. They need no token inside a pod. */
+export async function operatorMetrics({ kubelet, sh }: TestCluster): Promise<string> {
+  const script = "fetch('http://127.0.0.1:8080/metrics').then((response) => response.text()).then(console.log)";
+  const scrapes = [...kubelet.ready].map(({ pod }) => sh(`ip netns exec ${pod.metadata.name} node -e "${script}"`));
+  return (await Promise.all(scrapes)).join('');
+}

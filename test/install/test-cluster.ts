@@ -4,7 +4,7 @@ import { chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { promisify } from 'node:util';
-import { expect, vi } from 'vitest';
+import { expect } from 'vitest';
 import { applyObjects } from '../../src/apps/demo/apply-objects.ts';
 import { nodeClock } from '../../src/apps/node-clock.ts';
 import { version } from '../../src/apps/version.ts';
@@ -38,7 +38,12 @@ async function startRegistry(folder: string): Promise<() => Promise<unknown>> {
   };
   writeFileSync(`${folder}.json`, JSON.stringify(config));
   const registry = spawn(join(TOOLS, 'docker-registry'), ['serve', `${folder}.json`], { stdio: 'ignore' });
-  await vi.waitFor(() => fetch('http://127.0.0.1:5000/v2/'), { timeout: 60_000 });
+  const responds = () =>
+    fetch('http://127.0.0.1:5000/v2/').then(
+      ({ ok }) => ok,
+      () => false,
+    );
+  while (registry.exitCode === null && !(await responds())) await nodeClock.sleep(100);
   return () => (registry.kill() ? once(registry, 'exit') : Promise.resolve());
 }
 

@@ -47,8 +47,7 @@ groups:
             The controller {{ $labels.controller }} in pod {{ $labels.pod }} has queued work,
             but has not finished a reconcile for 10 minutes.
       - alert: ConvoyRuleErrors
-        # The window spans the default interval between assessments. It is shorter than `for`, so one error doesn't fire.
-        expr: sum by (ruleset, rule) (increase(convoy_rule_errors_total[6m])) > 0
+        expr: max by (ruleset, rule) (convoy_rule_error_objects) > 0
         for: 10m
         labels:
           severity: warning

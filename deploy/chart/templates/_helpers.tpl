@@ -4,22 +4,21 @@ app.kubernetes.io/name: convoy
 convoy.kumodo.io/operator-namespace: {{ .Release.Namespace | quote }}
 {{- end }}
 
-{{- define "convoy.podLabels" -}}
+{{- define "convoy.selectorLabels" -}}
 app.kubernetes.io/name: convoy
 app.kubernetes.io/component: operator
 {{- end }}
 
-{{/* The metadata of an object. Takes a dict of root and name, and optionally namespace, labels and keep. */}}
+{{/* The metadata of an object. Takes a dict of root and name, and optionally namespace, labels and annotations. */}}
 {{- define "convoy.metadata" -}}
 metadata:
   name: {{ .name | quote }}
   {{- with .namespace }}
   namespace: {{ . | quote }}
   {{- end }}
-  labels: {{- merge (include "convoy.labels" .root | fromYaml) (.labels | default dict) | toYaml | nindent 4 }}
-  {{- if .keep }}
-  annotations:
-    helm.sh/resource-policy: keep
+  labels: {{- merge (include "convoy.labels" .root | fromYaml) (.labels | default dict) (.root.Values.commonLabels | default dict) | toYaml | nindent 4 }}
+  {{- with .annotations }}
+  annotations: {{- toYaml . | nindent 4 }}
   {{- end }}
 {{- end }}
 
@@ -62,7 +61,7 @@ rules: {{- toYaml .rules | nindent 2 }}
 {{- end }}
 
 {{- define "convoy.replicas" -}}
-{{ .Values.replicas | default (include "convoy.hasSqlite" . | empty | ternary 2 1) | int }}
+{{ if .Values.replicas }}{{ int .Values.replicas }}{{ else if include "convoy.hasSqlite" . }}1{{ else }}2{{ end }}
 {{- end }}
 
 {{- define "convoy.image" -}}

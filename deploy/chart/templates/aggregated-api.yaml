@@ -3,7 +3,7 @@ apiVersion: v1
 kind: Service
 {{ include "convoy.metadata" (dict "root" . "name" "convoy" "namespace" .Release.Namespace) }}
 spec:
-  selector: {{- include "convoy.podLabels" . | nindent 4 }}
+  selector: {{- include "convoy.selectorLabels" . | nindent 4 }}
   ports:
     - {name: api, port: 443, targetPort: api}
 ---

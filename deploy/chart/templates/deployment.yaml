@@ -21,10 +21,10 @@ spec:
     rollingUpdate: {maxUnavailable: 0, maxSurge: 1}
     {{- end }}
   selector:
-    matchLabels: {{- include "convoy.podLabels" . | nindent 6 }}
+    matchLabels: {{- include "convoy.selectorLabels" . | nindent 6 }}
   template:
     metadata:
-      labels: {{- merge (include "convoy.podLabels" . | fromYaml) (.Values.podLabels | default dict) | toYaml | nindent 8 }}
+      labels: {{- merge (include "convoy.selectorLabels" . | fromYaml) (.Values.podLabels | default dict) (.Values.commonLabels | default dict) | toYaml | nindent 8 }}
       {{- with .Values.podAnnotations }}
       annotations: {{- toYaml . | nindent 8 }}
       {{- end }}
@@ -93,7 +93,7 @@ spec:
         {{- with .Values.extraVolumes }}
         {{- toYaml . | nindent 8 }}
         {{- end }}
-{{- if ne (include "convoy.replicas" .) "1" }}
+{{- if and .Values.podDisruptionBudget.enabled (ne (include "convoy.replicas" .) "1") }}
 ---
 # Keeps one replica running: an unavailable aggregated API blocks namespace deletion.
 apiVersion: policy/v1
@@ -103,5 +103,5 @@ spec:
   minAvailable: 1
   unhealthyPodEvictionPolicy: AlwaysAllow
   selector:
-    matchLabels: {{- include "convoy.podLabels" . | nindent 6 }}
+    matchLabels: {{- include "convoy.selectorLabels" . | nindent 6 }}
 {{- end }}

@@ -3,7 +3,7 @@
 # Kept by `helm uninstall`, because ServiceSets can't move to another provider.
 apiVersion: k0rdent.mirantis.com/v1beta1
 kind: StateManagementProvider
-{{ include "convoy.metadata" (dict "root" $ "name" .provider.name "keep" true) }}
+{{ include "convoy.metadata" (dict "root" $ "name" .provider.name "annotations" (dict "helm.sh/resource-policy" "keep")) }}
 spec:
   selector:
     matchLabels:

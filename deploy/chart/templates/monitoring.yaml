@@ -10,9 +10,7 @@ automountServiceAccountToken: false
 # A PodMonitor can take a token only from a Secret.
 apiVersion: v1
 kind: Secret
-{{ include "convoy.metadata" (dict "root" $ "name" "convoy-metrics" "namespace" $namespace) }}
-  annotations:
-    kubernetes.io/service-account.name: convoy-metrics
+{{ include "convoy.metadata" (dict "root" $ "name" "convoy-metrics" "namespace" $namespace "annotations" (dict "kubernetes.io/service-account.name" "convoy-metrics")) }}
 type: kubernetes.io/service-account-token
 ---
 apiVersion: rbac.authorization.k8s.io/v1
@@ -27,7 +25,7 @@ kind: PodMonitor
 {{ include "convoy.metadata" (dict "root" $ "name" "convoy" "namespace" $namespace "labels" .labels) }}
 spec:
   selector:
-    matchLabels: {{- include "convoy.podLabels" $ | nindent 6 }}
+    matchLabels: {{- include "convoy.selectorLabels" $ | nindent 6 }}
   podMetricsEndpoints:
     - interval: {{ .interval }}
       {{- if include "convoy.hasApi" $ }}
@@ -50,17 +48,24 @@ spec:
 {{- end }}
 {{- with .Values.monitoring.alerts }}
 {{- if .enabled }}
-{{- $alerts := $.Files.Get "files/alerts.yaml" | fromYaml }}
-{{- with $url := .runbookUrl }}
-  {{- range (first $alerts.groups).rules }}
-  {{- $_ := set .annotations "runbook_url" (replace "%s" .alert $url) }}
+{{- $values := . }}
+{{- $group := first ($.Files.Get "files/alerts.yaml" | fromYaml).groups }}
+{{- $rules := list }}
+{{- range $group.rules }}
+  {{- if not (has .alert ($values.disabled | default list)) }}
+    {{- $_ := mergeOverwrite .labels ($values.ruleLabels | default dict) }}
+    {{- if $values.runbookUrl }}{{ $_ := set .annotations "runbook_url" (replace "%s" .alert $values.runbookUrl) }}{{ end }}
+    {{- $rules = append $rules . }}
   {{- end }}
 {{- end }}
 ---
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 {{ include "convoy.metadata" (dict "root" $ "name" "convoy" "namespace" $namespace "labels" .labels) }}
-spec: {{- toYaml $alerts | nindent 2 }}
+spec:
+  groups:
+    - name: {{ $group.name }}
+      rules: {{- toYaml $rules | nindent 8 }}
 {{- end }}
 {{- end }}
 {{- with .Values.monitoring.grafanaDashboard }}
@@ -68,7 +73,7 @@ spec: {{- toYaml $alerts | nindent 2 }}
 ---
 apiVersion: v1
 kind: ConfigMap
-{{ include "convoy.metadata" (dict "root" $ "name" "convoy-grafana-dashboard" "namespace" $namespace "labels" .labels) }}
+{{ include "convoy.metadata" (dict "root" $ "name" "convoy-grafana-dashboard" "namespace" $namespace "labels" .labels "annotations" .annotations) }}
 data:
   convoy.json: {{ $.Files.Get "files/grafana-dashboard.json" | fromJson | toJson | quote }}
 {{- end }}

@@ -4,7 +4,7 @@ kind: NetworkPolicy
 {{ include "convoy.metadata" (dict "root" . "name" "convoy" "namespace" .Release.Namespace) }}
 spec:
   podSelector:
-    matchLabels: {{- include "convoy.podLabels" . | nindent 6 }}
+    matchLabels: {{- include "convoy.selectorLabels" . | nindent 6 }}
   policyTypes: [Ingress]
   ingress:
     {{- range include "convoy.ports" . | fromYamlArray }}

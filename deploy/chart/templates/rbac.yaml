@@ -1,6 +1,6 @@
 apiVersion: v1
 kind: ServiceAccount
-{{ include "convoy.metadata" (dict "root" . "name" "convoy" "namespace" .Release.Namespace) }}
+{{ include "convoy.metadata" (dict "root" . "name" "convoy" "namespace" .Release.Namespace "annotations" .Values.serviceAccount.annotations) }}
 {{- if include "convoy.isClusterWide" . }}
 {{- $permissions := .Files.Get "files/permissions.yaml" | fromYaml }}
 

@@ -35,14 +35,14 @@ apiVersion: v1
 kind: Service
 {{ include "convoy.metadata" (dict "root" . "name" "convoy-recovery" "namespace" .Release.Namespace) }}
 spec:
-  selector: {{- include "convoy.podLabels" . | nindent 4 }}
+  selector: {{- include "convoy.selectorLabels" . | nindent 4 }}
   ports:
     - {name: http, port: 8000, targetPort: recovery}
 {{- if include "convoy.hasSqlite" . }}
 ---
 apiVersion: v1
 kind: PersistentVolumeClaim
-{{ include "convoy.metadata" (dict "root" . "name" "convoy-recovery" "namespace" .Release.Namespace "keep" true) }}
+{{ include "convoy.metadata" (dict "root" . "name" "convoy-recovery" "namespace" .Release.Namespace "annotations" (dict "helm.sh/resource-policy" "keep")) }}
 spec:
   accessModes: [ReadWriteOnce]
   {{- with .Values.recovery.persistence.storageClass }}

@@ -9,8 +9,8 @@
 {{- if and $values.rbac.clusterAdmin (not (include "convoy.isClusterWide" .)) }}
 {{- fail "the recovery engine does not use rbac.clusterAdmin; remove it" }}
 {{- end }}
-{{- if and $values.monitoring.podMonitor.enabled (not (include "convoy.isClusterWide" .)) }}
-{{- fail "on its own, the recovery engine serves /metrics on its API, with its own tokens; remove monitoring.podMonitor.enabled" }}
+{{- if and (or $values.monitoring.podMonitor.enabled $values.monitoring.alerts.enabled) (not (include "convoy.isClusterWide" .)) }}
+{{- fail "on its own, the recovery engine serves /metrics on its API, with its own tokens; disable monitoring.podMonitor and monitoring.alerts" }}
 {{- end }}
 {{- if $values.k0rdent.enabled }}
   {{- if $values.rbac.namespaces }}

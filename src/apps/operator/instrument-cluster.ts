@@ -6,18 +6,22 @@ export interface InstrumentOptions {
   readonly telemetry: Telemetry;
   /** Cap (ms) on the timeout of writes, so that none outlives the Lease. Default: no cap. */
   readonly maxWriteTimeout?: number;
+  /** Called with whether a request got a response. */
+  readonly onOutcome?: (responded: boolean) => void;
 }
 
 /** Wraps a cluster to count its requests and cap its write timeouts. */
 export function instrumentCluster(cluster: Cluster, options: InstrumentOptions): Cluster {
-  const { telemetry, maxWriteTimeout } = options;
+  const { telemetry, maxWriteTimeout, onOutcome } = options;
   const counted = async <Result>(verb: string, call: Promise<Result>): Promise<Result> => {
     try {
       const result = await call;
       telemetry.count('convoy_api_requests_total', { verb, code: '2xx' });
+      onOutcome?.(true);
       return result;
     } catch (error) {
       telemetry.count('convoy_api_requests_total', { verb, code: codeOf(error) });
+      if (error instanceof ApiError || error instanceof TransportError) onOutcome?.(error instanceof ApiError);
       throw error;
     }
   };

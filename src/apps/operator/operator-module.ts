@@ -21,6 +21,9 @@ import type { RecoveryConfig } from '../recovery/recovery-config.ts';
 import type { CachedKind } from './shared-informers.ts';
 import type { SyncRequests } from './sync-requests.ts';
 
+/** Adds metrics to a client. `name` is `home`, or `namespace/name` of the Secret with the kubeconfig. */
+export type Instrument = (cluster: Cluster, name: string) => Cluster;
+
 /** The dependencies that the host process provides to the operator. */
 export interface OperatorDependencies {
   readonly clock: Clock;
@@ -34,7 +37,7 @@ export interface OperatorDependencies {
   /** Unique name of this replica, derived from the pod name. */
   readonly identity: string;
   /** Creates the target cluster clients. `home` is already instrumented; `wrap` instruments the others. */
-  readonly clients: (home: Cluster, wrap: (cluster: Cluster) => Cluster) => ClusterClients & { close(): Promise<void> };
+  readonly clients: (home: Cluster, wrap: Instrument) => ClusterClients & { close(): Promise<void> };
   readonly sources: { readonly fetcher: SourceFetcher; readonly renderer: Renderer };
   readonly parseYaml: ParseYaml;
   readonly readValues: (text: string, turn: SlotOptions) => Promise<JsonMap>;

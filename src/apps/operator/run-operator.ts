@@ -4,7 +4,6 @@ import { ClusterCache } from '../../clusters/cluster-cache.ts';
 import { MetricsAccess } from '../../http/operations/metrics-access.ts';
 import { PrometheusTelemetry } from '../../http/operations/prometheus-telemetry.ts';
 import { metricsHandler, serveOperations } from '../../http/operations/serve-operations.ts';
-import type { Cluster } from '../../ports/cluster.ts';
 import type { Informer } from '../../runtime/informer.ts';
 import { Manager, type Runnable } from '../../runtime/manager.ts';
 import { OWNS_ALL, ShardOwnership } from '../../runtime/ownership.ts';
@@ -19,8 +18,9 @@ import { releaseHealth } from './modules/release-health.ts';
 import { releases } from './modules/releases.ts';
 import { ruleSets } from './modules/rule-sets.ts';
 import { services } from './modules/services.ts';
-import type { OperatorContext, OperatorDependencies, OperatorModule } from './operator-module.ts';
+import type { Instrument, OperatorContext, OperatorDependencies, OperatorModule } from './operator-module.ts';
 import { OutageMonitor } from './outage-monitor.ts';
+import { RequestOutcomes } from './request-outcomes.ts';
 import { SharedInformers } from './shared-informers.ts';
 import { readInstallationId, readOwnerReferences } from './start-up-reads.ts';
 import { SyncRequests } from './sync-requests.ts';
@@ -55,8 +55,11 @@ export async function operate(
   const { clock, log } = dependencies;
   const telemetry = new PrometheusTelemetry(version());
   const measured = { telemetry, ...(options.shards === undefined ? {} : { maxWriteTimeout: MAX_WRITE_TIMEOUT }) };
-  const wrap = (one: Cluster): Cluster => instrumentCluster(one, measured);
-  const cluster = wrap(dependencies.cluster);
+  const outcomes = new RequestOutcomes(clock);
+  telemetry.addClusters(() => outcomes.reachability());
+  const wrap: Instrument = (one, name) =>
+    instrumentCluster(one, { ...measured, onOutcome: (responded) => outcomes.record(name, responded) });
+  const cluster = wrap(dependencies.cluster, 'home');
   const clients = dependencies.clients(cluster, wrap);
   const metrics = metricsHandler(telemetry, new MetricsAccess(cluster, clock));
   const informers = new SharedInformers({
@@ -92,7 +95,6 @@ export async function operate(
       const shards = shardOwnership(options, dependencies, ownerReferences);
       const clusters = new ClusterCache({ clock, clients });
       clusters.start(signal);
-      telemetry.addClusters(() => clusters.reachability());
       const context: OperatorContext = {
         ...dependencies,
         options,

@@ -11,13 +11,21 @@ import type { Check } from '../printers/doctor.ts';
 import type { CheckScope } from './check-installation.ts';
 
 const SUBJECT = 'operator';
+const NOT_INSTALLED =
+  'no operator is installed; unless one runs outside the cluster, the status of Releases is stale and deleting them hangs';
 
 /** Checks that an installed operator runs and may watch what the Releases applied. Skipped for non-administrators. */
 export async function* checkOperator(connection: ClusterConnection, scope: CheckScope): AsyncGenerator<Check> {
   const call = scope.timeout === undefined ? {} : { timeout: scope.timeout };
   try {
     const namespace = await operatorNamespace(connection, call);
-    if (namespace === undefined) return;
+    if (namespace === undefined) {
+      const releases = await ignoreNotFound(
+        connection.cluster.list({ type: RELEASES, namespace: scope.namespace }, { ...call, limit: 1 }),
+      );
+      if (releases?.items.length) yield { state: 'warning', subject: SUBJECT, text: NOT_INSTALLED };
+      return;
+    }
     yield await checkReplicas(connection, namespace, call);
     for (const { group, resource } of await appliedResources(connection, scope.namespace, call)) {
       if (await mayWatch(connection, namespace, { group, resource }, call)) continue;

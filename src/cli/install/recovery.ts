@@ -1,4 +1,5 @@
 import type { KubernetesObject } from '../../core/object/kubernetes-object.ts';
+import { POD_LABELS } from './names.ts';
 import type { InstallOptions, RecoveryInstallOptions } from './options.ts';
 import { PERMISSIONS } from './permissions.ts';
 import { role, roleBinding } from './rbac-builders.ts';
@@ -39,14 +40,14 @@ export function recoveryEnvironment({ namespaces, store, probeVia }: RecoveryIns
   };
 }
 
-/** Returns the Service of the recovery API, and the volume claim for SQLite. `labels` select the operator's pods. */
-export function recoveryObjects({ namespace, recovery }: InstallOptions, labels: object): readonly KubernetesObject[] {
+/** Returns the Service of the recovery API, and the volume claim for SQLite. */
+export function recoveryObjects({ namespace, recovery }: InstallOptions): readonly KubernetesObject[] {
   if (recovery === undefined) return [];
   const metadata = { name: RECOVERY_NAME, namespace };
   const ports = [{ name: 'http', port: RECOVERY_PORT, targetPort: 'recovery' }];
   const claim = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
   return [
-    { apiVersion: 'v1', kind: 'Service', metadata, spec: { selector: labels, ports } },
+    { apiVersion: 'v1', kind: 'Service', metadata, spec: { selector: POD_LABELS, ports } },
     ...(recovery.store === 'sqlite'
       ? [{ apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata, spec: claim }]
       : []),

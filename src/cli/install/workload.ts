@@ -61,7 +61,7 @@ export function workloadObjects(options: InstallOptions): readonly KubernetesObj
     ...(replicas > 1 ? [disruptionBudget(namespace)] : []),
     ...(options.networkPolicy ? [networkPolicy(options)] : []),
     ...(aggregatedApi ? [service(namespace), apiService(namespace)] : []),
-    ...recoveryObjects(options, POD_LABELS),
+    ...recoveryObjects(options),
     ...(k0rdentProvider === undefined ? [] : [stateManagementProvider(k0rdentProvider, namespace)]),
   ];
 }

@@ -8,6 +8,7 @@ import type { ObjectCache, ObjectSubscriber } from '../../clusters/object-cache.
 import { type InventoryEntry, RELEASES, type Release } from '../../core/api/index.ts';
 import type { Assessment, AssessmentPolicy, CompiledRules } from '../../core/health/index.ts';
 import { recordedTargetRefusal } from '../../core/release/attempt/index.ts';
+import { failedRule } from '../../core/release/health/failed-rule.ts';
 import {
   type AssessmentProblem,
   deadlineOf,
@@ -276,9 +277,8 @@ export class ReleaseHealthReconciler implements Reconciler<string> {
   /** Counts rules that couldn't be evaluated, once for each entry that gets this reason. */
   #countErrors({ changes }: HealthDecision): void {
     for (const { set } of changes) {
-      if (set.reason !== 'RuleError' && set.reason !== 'CostLimitExceeded') continue;
-      const [, ruleset = '', rule = ''] = /^rule ([^#]+)#([^:]+):/.exec(set.message ?? '') ?? [];
-      this.#options.telemetry.count('convoy_rule_errors_total', { ruleset, rule, reason: set.reason });
+      const labels = failedRule(set);
+      if (labels !== undefined) this.#options.telemetry.count('convoy_rule_errors_total', labels);
     }
   }
 

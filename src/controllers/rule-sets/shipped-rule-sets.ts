@@ -48,15 +48,18 @@ export function shippedRuleSetController(
 ): Runnable {
   const { ownership, log } = context;
   const reported = new Set<string>();
+  const reportKept = (set: KubernetesObject): void => {
+    const { name, uid } = readMetadata(set);
+    if (reported.has(uid)) return;
+    reported.add(uid);
+    log.warn({ name }, 'not updating a shipped rule set that was edited or applied by hand; delete it to restore it');
+  };
   const reconcile = async (_: string, signal: AbortSignal): Promise<Result> => {
     if (!ownership.owns(NAME)) return DONE;
     for (const change of ruleSetChanges(shipped, informer.store.list(), sha256)) {
-      if (!ownership.mayWrite(NAME)) return { kind: 'after', ms: RENEWAL_DELAY };
-      await write(cluster, change, signal);
-      const { name, uid } = readMetadata(change.object);
-      if (change.action !== 'keep' || reported.has(uid)) continue;
-      reported.add(uid);
-      log.warn({ name }, 'not updating a shipped rule set that was edited or applied by hand; delete it to restore it');
+      if (change.action === 'keep') reportKept(change.object);
+      else if (ownership.mayWrite(NAME)) await write(cluster, change, signal);
+      else return { kind: 'after', ms: RENEWAL_DELAY };
     }
     return DONE;
   };

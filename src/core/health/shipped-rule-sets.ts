@@ -34,23 +34,26 @@ export function ruleSetChanges(
   const [wanted, found] = [byName(shipped), byName(live)];
   const changes = [...wanted].flatMap(([name, set]): RuleSetChange[] => {
     const existing = found.get(name);
-    if (existing === undefined) return [{ action: 'create', object: stamped(set, set, digestOf(set)) }];
+    if (existing === undefined) return [{ action: 'create', object: withShippedSpec(set, set, digestOf(set)) }];
     if (isTerminating(existing) || contentOf(existing) === contentOf(set)) return [];
     if (!isUnedited(existing)) return [{ action: 'keep', object: existing }];
-    return [{ action: 'update', object: stamped(existing, set, digestOf(set)) }];
+    return [{ action: 'update', object: withShippedSpec(existing, set, digestOf(set)) }];
   });
   const retired = [...found].filter(([name, set]) => !wanted.has(name) && !isTerminating(set) && isUnedited(set));
   return [...changes, ...retired.map(([, object]): RuleSetChange => ({ action: 'delete', object }))];
 }
 
-/** Returns what the operator manages of a set, with the CRD's default. The name exempts a user's copy. */
+/**
+ * Returns what the operator manages of a set, with the CRD's default for `generic`. It includes the name, so that a
+ * renamed copy doesn't count as the operator's.
+ */
 function contentOf(set: KubernetesObject): string {
   const { name, labels } = readMetadata(set);
   return canonicalJson([name, labels[DEFAULT_LABEL] ?? '', { generic: false, ...asMap(set['spec']) }]);
 }
 
 /** Returns `base` with the spec of a shipped set, marked as the operator's. */
-function stamped(base: KubernetesObject, { spec }: KubernetesObject, digest: string): KubernetesObject {
+function withShippedSpec(base: KubernetesObject, { spec }: KubernetesObject, digest: string): KubernetesObject {
   const { labels, annotations } = readMetadata(base);
   const marks = {
     labels: { ...labels, [SHIPPED_LABEL]: 'true' },

@@ -31,7 +31,7 @@ const page = value(
       entries: [
         { ...entry, name: 'a', state: 'Healthy' },
         { ...entry, name: 'b', state: 'Healthy' },
-        { ...entry, name: 'c' },
+        { ...entry, name: 'c', state: 'Unknown', reason: 'RuleError', message: 'rule mine#pods: no such key' },
         { ...entry, name: 'd', state: 'Degraded', hook: 'preSync' },
       ],
     },
@@ -85,6 +85,7 @@ describe('metrics', () => {
     expect(lines).toEqual(
       expect.arrayContaining([
         'convoy_release_info{namespace="shop",name="web",healthy="False",ready="Unknown",reason="Degraded",suspended="false"} 1',
+        'convoy_rule_error_objects{ruleset="mine",rule="pods",reason="RuleError"} 1',
         'convoy_build_info{version="1.2.3"} 1',
         'convoy_cluster_reachable{cluster="shop/prod"} 0',
         'convoy_release_resources{state="Healthy"} 2',

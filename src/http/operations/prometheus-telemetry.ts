@@ -2,6 +2,7 @@ import { Counter, collectDefaultMetrics, Gauge, Registry } from 'prom-client';
 import type { Release, ReleaseInventory } from '../../core/api/index.ts';
 import { type HealthState, STATES_WORST_FIRST } from '../../core/health/index.ts';
 import { HOUR } from '../../core/object/time-units.ts';
+import { failedRule } from '../../core/release/health/failed-rule.ts';
 import { countsForHealth } from '../../core/release/inventory/index.ts';
 import type { Counters, Histograms, QueueStats, ServiceInfo, Telemetry } from '../../ports/telemetry.ts';
 import { type Definitions, PrometheusMetrics } from './prometheus-metrics.ts';
@@ -80,7 +81,7 @@ export class PrometheusTelemetry extends PrometheusMetrics implements Telemetry 
   addClusters(reachability: () => ReadonlyMap<string, boolean>): void {
     new Gauge({
       name: 'convoy_cluster_reachable',
-      help: 'Whether a cluster that this replica observes is reachable.',
+      help: 'Whether the last request of this replica to a cluster got a response.',
       labelNames: ['cluster'],
       registers: [this.registry],
       collect() {
@@ -137,6 +138,18 @@ function addReleaseGauges(registers: Registry[], source: ReleaseSource): void {
         }
       }
       for (const [state, count] of counts) this.set({ state }, count);
+    },
+  });
+  new Gauge({
+    name: 'convoy_rule_error_objects',
+    help: 'Objects of Releases whose health is unknown because a rule cannot be evaluated.',
+    labelNames: ['ruleset', 'rule', 'reason'],
+    registers,
+    collect() {
+      this.reset();
+      for (const { spec } of source.inventories()) {
+        for (const labels of spec.entries.map(failedRule)) if (labels !== undefined) this.inc(labels);
+      }
     },
   });
 }

@@ -42,10 +42,10 @@ export async function findObjects(
 export async function performStep(session: ClusterSession, step: Step, limit: WaitLimit): Promise<void> {
   const { cluster, clock } = session.connection;
   const deadline = clock.now() + limit.timeout;
-  for (let round = 0; ; round += 1) {
+  for (let isFirstRound = true; ; isFirstRound = false) {
     const found = await findObjects(session, step.selections);
     if (found.length === 0) return;
-    if (round > 0 && clock.now() >= deadline) throw await timeoutError(session, step, found, limit);
+    if (!isFirstRound && clock.now() >= deadline) throw await timeoutError(session, step, found, limit);
     for (const { type, kind, namespace, name, uid, deletionTimestamp } of found) {
       if (deletionTimestamp !== '') continue;
       // In the foreground, the Deployment remains until its pods have stopped.
@@ -53,7 +53,8 @@ export async function performStep(session: ClusterSession, step: Step, limit: Wa
       await ignoreStale(cluster.delete({ type, namespace, name }, { uid, propagation, ...session.call }));
     }
     if (step.removesFinalizers) await removeFinalizers(session);
-    if (round > 0) await clock.sleep(POLL_INTERVAL);
+    // Most objects are gone as soon as they are deleted.
+    if (!isFirstRound) await clock.sleep(POLL_INTERVAL);
   }
 }
 
@@ -92,6 +93,6 @@ async function timeoutError(
   const names = (blockers.length > 0 ? blockers : found).map((object) =>
     object.finalizers.length === 0 ? displayName(object) : `${displayName(object)} (${object.finalizers.join(', ')})`,
   );
-  const what = `waiting for the deletion of ${truncateList(names, MAX_NAMED).join(', ')}`;
+  const what = `waiting for the deletion of ${truncateList(names, MAX_NAMED).join(', ')}${step.hint ? `; ${step.hint}` : ''}`;
   return new ConvoyError('WaitTimeout', { where: 'uninstall', timeout: limit.text, what });
 }

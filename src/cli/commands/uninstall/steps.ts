@@ -26,6 +26,8 @@ export interface Step {
   readonly isSummarized?: boolean;
   /** Whether the objects disappear only once convoy's finalizers are removed. */
   readonly removesFinalizers?: boolean;
+  /** What to do after a timeout. */
+  readonly hint?: string;
 }
 
 const v1 = (group: string, resource: string, kind: string) => ({ group, version: 'v1', resource, kind });
@@ -38,8 +40,12 @@ export const ALL_RELEASES: Selection = { type: { ...RELEASES, kind: 'Release' },
 
 /** The steps of `--delete-workloads`. Fleets go first, because they would recreate their Releases. */
 export const WORKLOAD_STEPS: readonly Step[] = [
-  { title: 'Fleets', selections: [{ type: { ...FLEETS, kind: 'Fleet' }, namespace: '' }], isSummarized: true },
-  { title: 'Releases, with all their objects', selections: [ALL_RELEASES], isSummarized: true },
+  { title: 'Fleets', selections: [{ type: { ...FLEETS, kind: 'Fleet' }, namespace: '' }] },
+  {
+    title: 'Releases, with all their objects',
+    selections: [ALL_RELEASES],
+    hint: 'run `convoy release list -A` for the cause',
+  },
 ];
 
 /** Returns the steps that remove the operator in a namespace. Once it has stopped, nothing can delete a workload. */
@@ -76,7 +82,7 @@ export function operatorSteps(namespace: string): readonly Step[] {
       ],
     },
     {
-      title: 'its state',
+      title: 'its Leases and certificate',
       isSummarized: true,
       selections: [
         { type: { ...LEASES, kind: 'Lease' }, namespace, labelSelector: `convoy.kumodo.io/shards=${NAME}` },
