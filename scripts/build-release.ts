@@ -23,11 +23,7 @@ async function releaseFiles(architectures: readonly Architecture[], settings: Se
   const { image: repository, version, time } = settings;
   if (repository === undefined) throw new BuildError('IMAGE is not set; run `make release IMAGE=REGISTRY/convoy`');
   const convoy = convoyFiles(settings);
-  const files = [
-    file(`convoy-${version}.tgz`, await packageChart(repository, settings)),
-    ...manifestFiles(convoy, `${repository}:${version}`),
-    await cliArchive(undefined, convoy, settings),
-  ];
+  const files = [await cliArchive(undefined, convoy, settings)];
   const images: Image[] = [];
   for (const architecture of architectures) {
     const image = await assembleImage(architecture, convoy, settings);
@@ -38,7 +34,10 @@ async function releaseFiles(architectures: readonly Architecture[], settings: Se
     );
   }
   const layout = ociLayout(images, version);
+  // The digest makes a signature of these files cover the image too.
   files.push(
+    file(`convoy-${version}.tgz`, await packageChart({ repository, digest: layout.digest }, settings)),
+    ...manifestFiles(convoy, `${repository}:${version}@${layout.digest}`),
     file(`convoy-${version}-image.tar`, writeTar(layout.files, time)),
     file('image-digest.txt', `${repository}@${layout.digest}\n`),
   );

@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path';
 import { dump } from 'js-yaml';
 import { version } from '../src/apps/version.ts';
 import { LOCAL_REPOSITORY } from '../src/cli/install/names.ts';
+import { operatorPolicy } from '../src/cli/install/operator-policy.ts';
 import { PERMISSIONS } from '../src/cli/install/permissions.ts';
 import { RECOVERY_VALIDATIONS } from '../src/cli/install/recovery-policy.ts';
 import { RESERVED_FLAGS } from '../src/cli/install/workload.ts';
@@ -61,6 +62,7 @@ export function renderChartFiles(): ReadonlyMap<string, string> {
     ['README.md', readme.replace(/(?<=^## Values\n).*/ms, () => `${valuesTable(VALUES)}\n`)],
     ['files/permissions.yaml', HEADER + dump(PERMISSIONS, { noRefs: true, lineWidth: -1, flowLevel: 3 })],
     ['files/recovery-policy.yaml', yaml({ validations: RECOVERY_VALIDATIONS })],
+    ['files/operator-policy.json', toJson({ items: operatorPolicy('NAMESPACE') })],
     ['files/reserved-flags.yaml', yaml({ flags: RESERVED_FLAGS })],
     ['files/k0rdent-rules.yaml', yaml(defaultRules('kcm-system'))],
     ['files/grafana-dashboard.json', toJson(grafanaDashboard())],

@@ -38,6 +38,7 @@ const PACKAGES: Readonly<Record<string, readonly [module: string, folder: string
       'events/v1',
       'authentication/v1',
       'authorization/v1',
+      'admissionregistration/v1',
     ].map((folder) => [folder.replace('/', '.'), [API, folder] as const]),
   ),
 };
@@ -52,6 +53,7 @@ const GROUPS: Readonly<Record<string, string>> = {
   'scheduling.k8s.io': 'scheduling',
   'rbac.authorization.k8s.io': 'rbac',
   'events.k8s.io': 'events',
+  'admissionregistration.k8s.io': 'admissionregistration',
   'apiregistration.k8s.io': 'apiregistration',
 };
 

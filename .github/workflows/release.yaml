@@ -20,13 +20,13 @@ jobs:
     permissions:
       contents: read
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v4
+      - uses: actions/setup-node@49933ea5288caeca8642d1e84afbd3f7d6820020 # v4.4.0
         with:
           node-version: 24
-      - uses: actions/setup-go@v5
+      - uses: actions/setup-go@d35c59abb061a4a6fb18e82ac0862c26744d6ab5 # v5.5.0
         with:
           go-version-file: deploy/image/tools/go.mod
           cache: false
@@ -41,7 +41,7 @@ jobs:
           command=(make release "IMAGE=ghcr.io/${GITHUB_REPOSITORY,,}" "SOURCE_URL=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" "DEBIAN_SNAPSHOT=$snapshot")
           "${command[@]}"
           printf 'See CHANGELOG.md for changes and upgrade notes. To rebuild these files from the tag, run:\n\n    %s\n' "${command[*]}" >dist/notes.md
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
         with:
           name: release
           path: |
@@ -52,6 +52,7 @@ jobs:
 
   publish:
     needs: build
+    environment: release
     runs-on: ubuntu-24.04
     timeout-minutes: 20
     permissions:
@@ -60,10 +61,10 @@ jobs:
       id-token: write # keyless signatures
       attestations: write # provenance
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@d3f86a106a0bac45b974a628896c90dbdf5c8093 # v4.3.0
         with:
           name: release
-      - uses: sigstore/cosign-installer@v3
+      - uses: sigstore/cosign-installer@d7543c93d881b35a8faa02e8e3605f69b7a1ce62 # v3.10.0
       - name: Log in to the registry
         env:
           TOKEN: ${{ github.token }}
@@ -87,19 +88,19 @@ jobs:
           cosign sign-blob --yes --bundle checksums.txt.bundle checksums.txt
           printf '%s\n' "image=${image%@*}" "image-digest=${image#*@}" "chart=$charts/convoy" "chart-digest=$chart_digest" >>"$GITHUB_OUTPUT"
       - name: Attest the provenance of the image
-        uses: actions/attest-build-provenance@v3
+        uses: actions/attest-build-provenance@977bb373ede98d70efdf65b84cb5f73e068dcc2a # v3
         with:
           subject-name: ${{ steps.push.outputs.image }}
           subject-digest: ${{ steps.push.outputs.image-digest }}
           push-to-registry: true
       - name: Attest the provenance of the chart
-        uses: actions/attest-build-provenance@v3
+        uses: actions/attest-build-provenance@977bb373ede98d70efdf65b84cb5f73e068dcc2a # v3
         with:
           subject-name: ${{ steps.push.outputs.chart }}
           subject-digest: ${{ steps.push.outputs.chart-digest }}
           push-to-registry: true
       - name: Attest the provenance of the files
-        uses: actions/attest-build-provenance@v3
+        uses: actions/attest-build-provenance@977bb373ede98d70efdf65b84cb5f73e068dcc2a # v3
         with:
           subject-checksums: release/checksums.txt
       - name: Create the GitHub release

@@ -4,7 +4,7 @@ image:
   repository: localhost:5000/convoy
   # Tag of the image. Default: the chart's appVersion.
   tag: ''
-  # Digest of the image, which takes precedence over the tag.
+  # Digest of the image, which takes precedence over the tag. A released chart sets it: clear it to use another tag.
   digest: ''
   # Pull policy of the image. Default: Kubernetes' default.
   pullPolicy: ''
@@ -32,11 +32,18 @@ rbac:
   read: []
   # The only namespaces that may have Releases, and whose Secrets and ConfigMaps the operator may read. Default: all.
   namespaces: []
+  # Adds convoy's kinds to the built-in roles `view` and `edit`.
+  aggregateToDefaultRoles: true
   # Makes the operator, and so everybody who can write a Release, cluster-admin.
   clusterAdmin: false
-networkPolicy:
-  # Admits traffic only to the operator's ports. Egress is not restricted.
+admissionPolicy:
+  # Keeps the operator from writing other Secrets than its own, such as Helm's. Needs Kubernetes 1.30.
   enabled: true
+networkPolicy:
+  # Admits traffic only to the operator's ports.
+  enabled: true
+  # Egress rules, which must allow DNS, the API server, sources and target clusters. Default: no restriction.
+  egress: []
   from:
     # Peers that may reach the probes and /metrics on port 8080. Default: all.
     health: []
@@ -46,7 +53,7 @@ networkPolicy:
     recovery: []
 monitoring:
   podMonitor:
-    # Creates a PodMonitor, and a token that may only read /metrics. Needs the Prometheus Operator.
+    # Creates a PodMonitor, and a token for /metrics. Needs the Prometheus Operator.
     enabled: false
     # Labels by which Prometheus selects the PodMonitor.
     labels: {}

@@ -49,7 +49,11 @@ export const VALUES: Section = {
   image: {
     repository: text(LOCAL_REPOSITORY, 'Image of the operator, without a tag.', matching('^([^\\s@]+/)?[^\\s:@/]+$')),
     tag: text('', "Tag of the image. Default: the chart's appVersion.", matching('^(\\w[\\w.-]{0,127})?$')),
-    digest: text('', 'Digest of the image, which takes precedence over the tag.', matching('^(sha256:[0-9a-f]{64})?$')),
+    digest: text(
+      '',
+      'Digest of the image, which takes precedence over the tag. A released chart sets it: clear it to use another tag.',
+      matching('^(sha256:[0-9a-f]{64})?$'),
+    ),
     pullPolicy: choice(
       ['', 'Always', 'IfNotPresent', 'Never'],
       "Pull policy of the image. Default: Kubernetes' default.",
@@ -84,10 +88,20 @@ export const VALUES: Section = {
       'The only namespaces that may have Releases, and whose Secrets and ConfigMaps the operator may read. Default: all.',
       NAMESPACE,
     ),
+    aggregateToDefaultRoles: flag(true, "Adds convoy's kinds to the built-in roles `view` and `edit`."),
     clusterAdmin: flag(false, 'Makes the operator, and so everybody who can write a Release, cluster-admin.'),
   },
+  admissionPolicy: {
+    enabled: flag(
+      true,
+      "Keeps the operator from writing other Secrets than its own, such as Helm's. Needs Kubernetes 1.30.",
+    ),
+  },
   networkPolicy: {
-    enabled: flag(true, "Admits traffic only to the operator's ports. Egress is not restricted."),
+    enabled: flag(true, "Admits traffic only to the operator's ports."),
+    egress: list(
+      'Egress rules, which must allow DNS, the API server, sources and target clusters. Default: no restriction.',
+    ),
     from: {
       health: list('Peers that may reach the probes and /metrics on port 8080. Default: all.'),
       api: list('Peers that may reach port 6443; must include the API server. Default: all.'),
@@ -96,10 +110,7 @@ export const VALUES: Section = {
   },
   monitoring: {
     podMonitor: {
-      enabled: flag(
-        false,
-        'Creates a PodMonitor, and a token that may only read /metrics. Needs the Prometheus Operator.',
-      ),
+      enabled: flag(false, 'Creates a PodMonitor, and a token for /metrics. Needs the Prometheus Operator.'),
       labels: strings('Labels by which Prometheus selects the PodMonitor.'),
       interval: text('30s', 'Scrape interval.', matching('^([0-9]+(ms|s|m|h))+$')),
     },

@@ -9,14 +9,14 @@ import { BuildError, ROOT, run } from './run.ts';
 import { hostArchitecture, type Settings } from './settings.ts';
 
 /**
- * Returns values.yaml with another `image.repository`. It edits the text, because `helm show values` prints the comments.
+ * Returns values.yaml with another value of `image.KEY`. It edits the text, because `helm show values` prints the comments.
  *
  * @throws BuildError if there is no such value
  */
-export function withRepository(values: string, repository: string): string {
-  const pattern = /^(image:.*\n(?:(?:[ #].*)?\n)*? {2}repository:).*/m;
-  if (!pattern.test(values)) throw new BuildError('deploy/chart/values.yaml has no line for image.repository; add one');
-  return values.replace(pattern, (_, key: string) => `${key} ${JSON.stringify(repository)}`);
+export function withImageValue(values: string, key: string, value: string): string {
+  const pattern = new RegExp(`^(image:.*\\n(?:(?:[ #].*)?\\n)*? {2}${key}:).*`, 'm');
+  if (!pattern.test(values)) throw new BuildError(`deploy/chart/values.yaml has no line for image.${key}; add one`);
+  return values.replace(pattern, (_, before: string) => `${before} ${JSON.stringify(value)}`);
 }
 
 /** Returns Chart.yaml with the image that Artifact Hub lists and scans, and with links to the source repository. */
@@ -36,7 +36,10 @@ export function withAddresses(text: string, image: string, sourceUrl: string | u
 }
 
 /** Returns the packaged chart. `helm package` stores the files' modification times, so its archive is written again. */
-export async function packageChart(repository: string, settings: Settings): Promise<Buffer> {
+export async function packageChart(
+  image: Readonly<Record<'repository' | 'digest', string>>,
+  settings: Settings,
+): Promise<Buffer> {
   const { version } = settings;
   const program = await clusterTool(CLUSTER_TOOLS[0], hostArchitecture());
   const packaged = inTemporaryFolder((folder) => {
@@ -47,9 +50,13 @@ export async function packageChart(repository: string, settings: Settings): Prom
     cpSync(join(ROOT, 'deploy', 'chart'), chart, { recursive: true, dereference: true });
     const edit = (name: string, change: (text: string) => string): void =>
       writeFileSync(join(chart, name), change(readFileSync(join(chart, name), 'utf8')));
-    edit('values.yaml', (text) => withRepository(text, repository));
-    edit('README.md', (text) => text.replace(/(?<=^\| `image\.repository` \| `)[^`]*/m, JSON.stringify(repository)));
-    edit('Chart.yaml', (text) => withAddresses(text, `${repository}:${version}`, settings.sourceUrl));
+    for (const [key, value] of Object.entries(image)) {
+      edit('values.yaml', (text) => withImageValue(text, key, value));
+      edit('README.md', (text) =>
+        text.replace(new RegExp(`(?<=^\\| \`image\\.${key}\` \\| \`)[^\`]*`, 'm'), JSON.stringify(value)),
+      );
+    }
+    edit('Chart.yaml', (text) => withAddresses(text, `${image.repository}:${version}`, settings.sourceUrl));
     run(helm, ['package', chart, '--version', version, '--app-version', version, '--destination', folder]);
     return readFileSync(join(folder, `convoy-${version}.tgz`));
   });

@@ -41,6 +41,11 @@ const MAX_PROJECTIONS = 5_000;
 export interface RuleSetCacheOptions {
   /** Informers for GlobalHealthRuleSets and HealthRuleSets. The caller runs them. */
   readonly informers: readonly Informer[];
+  /**
+   * GlobalHealthRuleSets to use while the cluster has none of their name. If only some sets exist, an object whose rule
+   * is missing would be Healthy.
+   */
+  readonly fallbacks?: readonly KubernetesObject[] | undefined;
   readonly runner: Pick<RuleRunner, 'check'>;
   /** Labels that projections keep because they identify an object's owner; `*` keeps all. */
   readonly labels: readonly string[];
@@ -165,8 +170,13 @@ export class RuleSetCache {
 
   #current(): readonly CachedSet[] {
     if (this.#sets !== undefined) return this.#sets;
-    const sets = this.#options.informers
-      .flatMap(({ store }) => store.list())
+    const { informers, fallbacks = [] } = this.#options;
+    const missing = fallbacks.flatMap((set) => {
+      const { name } = readMetadata(set);
+      if (informers.some(({ store }) => store.get('', name) !== undefined)) return [];
+      return [{ ...set, metadata: { ...metadataOf(set), uid: `fallback-${name}`, generation: 1 } }];
+    });
+    const sets = [...informers.flatMap(({ store }) => store.list()), ...missing]
       .map((object) => this.#cache(object))
       .sort(byOrder);
     const uids = new Set(sets.map(({ object }) => readMetadata(object).uid));

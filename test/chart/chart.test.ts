@@ -38,8 +38,13 @@ describe.skipIf(helm === undefined)('the Helm chart', () => {
   it.each<[string, JsonMap]>([
     ['', {}],
     [
-      '--replicas=1 --no-aggregated-api --no-network-policy',
-      { replicas: 1, aggregatedApi: { enabled: false }, networkPolicy: { enabled: false } },
+      '--replicas=1 --no-aggregated-api --no-network-policy --no-admission-policy',
+      {
+        replicas: 1,
+        aggregatedApi: { enabled: false },
+        networkPolicy: { enabled: false },
+        admissionPolicy: { enabled: false },
+      },
     ],
     [
       '--namespace=123 --replicas=5 --rule-sets=none -- --log-level debug',

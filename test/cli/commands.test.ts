@@ -62,7 +62,9 @@ describe('an unknown command', () => {
 });
 
 const COMMANDS =
-  'health rules release fleet import service recovery install operator doctor sandbox completion version'.split(' ');
+  'health rules release fleet import service recovery install uninstall operator doctor sandbox completion version'.split(
+    ' ',
+  );
 
 describe('the __complete protocol', () => {
   const complete = async (...words: string[]): Promise<string[]> => {

@@ -94,6 +94,8 @@ describe('convoy doctor', () => {
           ...connection,
           cluster: Object.assign(Object.create(cluster), {
             raw,
+            get: cluster.get.bind(cluster),
+            list: cluster.list.bind(cluster),
             discovery: cluster.discovery,
             description: cluster.description,
           }),

@@ -20,6 +20,7 @@ describe('convoy operator', () => {
       shards: undefined,
       installation: undefined,
       defaultServiceAccount: 'deployer',
+      shippedRuleSets: true,
       crossNamespaceRefs: true,
       insecureKubeconfigExec: false,
       allowLocalAddresses: false,
@@ -36,7 +37,7 @@ describe('convoy operator', () => {
     const flags =
       '--controllers observer,services --shards 16 --installation-id home-1 --default-service-account deployer ' +
       '--no-cross-namespace-refs --insecure-kubeconfig-exec --allow-local-addresses --no-aggregated-api --health-bind-address [::1]:0 ' +
-      '--cache-dir /cache --workers 8 --log-level debug -n convoy-system --context prod ' +
+      '--cache-dir /cache --workers 8 --log-level debug -n convoy-system --context prod --rule-sets none --owner-deployment convoy ' +
       '--k0rdent-namespace k0rdent --services-plan --services-resync 1m --services-downgrade-after 30s';
     expect(await compiled(...flags.split(' '))).toEqual({
       cluster: { namespace: 'convoy-system', context: 'prod' },
@@ -44,6 +45,8 @@ describe('convoy operator', () => {
       shards: 16,
       installation: 'home-1',
       defaultServiceAccount: 'deployer',
+      shippedRuleSets: false,
+      ownerDeployment: 'convoy',
       crossNamespaceRefs: false,
       insecureKubeconfigExec: true,
       allowLocalAddresses: true,

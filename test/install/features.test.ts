@@ -67,7 +67,7 @@ function applyRelease(namespace: string, name: string, spec: object): Promise<vo
 
 describe('by default', () => {
   it.each([
-    ['get pods --subresource=log -A', true],
+    ['get pods --subresource=log -A', false],
     ['get secrets -A', true],
     ['create secrets -n convoy-system', true],
     ['impersonate serviceaccounts/deployer -n shop', true],
@@ -82,6 +82,16 @@ describe('by default', () => {
     ['watch widgets.example.com -A', false],
   ])('the operator may %s: %s', async (request, expected) => {
     expect(await operatorMay(request)).toBe(expected);
+  });
+
+  it.each([
+    '-n convoy-system patch secret sh.helm.release.v1.convoy.v1 -p \'{"data": {"release": ""}}\'',
+    '-n convoy-system delete secret sh.helm.release.v1.convoy.v1',
+    '-n convoy-system create secret generic sh.helm.release.v1.convoy.v2 --type convoy.kumodo.io/render',
+    '-n convoy-system create secret generic convoy-render-a',
+    'patch apiservice v1alpha1.subresources.convoy.kumodo.io -p \'{"spec": {"service": {"name": "other"}}}\'',
+  ])('the admission policy refuses the operator: kubectl %s', async (request) => {
+    await expect(cluster.sh(`kubectl --as ${OPERATOR} ${request}`)).rejects.toThrow(/denied request: convoy may/);
   });
 
   it('a Release in a new namespace reports the commands that make it work', async () => {

@@ -10,6 +10,7 @@ import { attempts, configMapApplies, convoyObjects, EMPTY_NAMESPACE, operatorMet
 import { commandsOf, startCluster, type TestCluster } from './test-cluster.ts';
 
 const RELEASES = 100;
+const ROLES = { group: 'rbac.authorization.k8s.io', version: 'v1', resource: 'roles' };
 const HELM = '--namespace convoy-system --wait';
 const guide = (heading: string) => commandsOf('install.md', heading);
 
@@ -131,14 +132,24 @@ it('`convoy uninstall` after `helm uninstall` leaves nothing of convoy, and ever
   const [helmUninstall, convoyUninstall] = guide('Uninstall');
   expect(await cluster.sh(helmUninstall, 'convoy doctor -A')).toContain('no operator is installed');
   await expect(cluster.sh('convoy uninstall --delete-workloads --yes')).rejects.toThrow('needs the operator');
-  await cluster.sh(
-    'kubectl -n shop patch release app-0 --type json -p \'[{"op": "add", "path": "/metadata/finalizers/-", "value": "example.com/hold"}]\'',
-  );
-  await expect(cluster.sh('convoy uninstall --yes --timeout 30s')).rejects.toThrow(
-    'Release shop/app-0 (example.com/hold)',
-  );
-  await cluster.sh('kubectl -n shop patch release app-0 --type merge -p \'{"metadata": {"finalizers": null}}\'');
-  await cluster.sh(convoyUninstall);
+  // A tenant tries to block the removal, and to forge a line of the plan.
+  const metadata = { namespace: 'shop', finalizers: ['example.com/hold'] };
+  const labels = { 'convoy.kumodo.io/operator-namespace': 'convoy-system' };
+  const role = (name: string) => ({
+    apiVersion: 'rbac.authorization.k8s.io/v1',
+    kind: 'Role',
+    metadata: { ...metadata, name, labels },
+  });
+  await cluster.apply([
+    role('convoy-\u001b[2K'),
+    role('mine'),
+    { apiVersion: API_VERSION, kind: 'HealthRuleSet', metadata: { ...metadata, name: 'held' }, spec: { rules: [] } },
+  ]);
+  expect(await cluster.sh(convoyUninstall)).not.toContain('\u001b');
+  expect(await cluster.sh('kubectl -n shop get role mine -o jsonpath={.metadata.deletionTimestamp}')).toBe('');
+  await cluster.admin.patch({ type: ROLES, namespace: 'shop', name: 'convoy-\u001b[2K' }, 'merge', {
+    metadata: { finalizers: null },
+  });
   await expect.poll(() => convoyObjects(cluster)).toEqual(EMPTY_NAMESPACE);
   expect(await snapshot()).toEqual(running);
 });

@@ -12,6 +12,7 @@ const { releases, cache, repository, version, layout, root, scratch } = inject('
 const [release, rebuilt] = releases;
 const platform = `linux-${hostArchitecture()}`;
 const read = (name: string): string => readFileSync(join(release, name), 'utf8');
+const pinnedImage = (): string => read('image-digest.txt').replace('@', `:${version}@`);
 
 describe('a release', () => {
   it('has the same bytes when built with another cache, umask, locale and time zone', () => {
@@ -44,7 +45,7 @@ describe('install.yaml', () => {
   });
 
   it('names the released image', () => {
-    expect(read('install.yaml')).toContain(`image: ${repository}:${version}\n`);
+    expect(read('install.yaml')).toContain(`image: ${pinnedImage()}`);
   });
 });
 
@@ -53,7 +54,7 @@ describe('the chart', () => {
     String(run(join(root, 'usr/local/bin/helm'), [...args, join(release, `convoy-${version}.tgz`)]));
 
   it('deploys the released image', () => {
-    expect(helm('template', 'convoy').replaceAll('"', '')).toContain(`image: ${repository}:${version}\n`);
+    expect(helm('template', 'convoy').replaceAll('"', '')).toContain(`image: ${pinnedImage()}`);
   });
 
   it('documents the released image as the default', () => {

@@ -22,7 +22,7 @@ cluster:
     - {apiGroups: [convoy.kumodo.io], resources: [releases/status, healthrulesets/status, globalhealthrulesets/status], verbs: [patch, update]}
     - {apiGroups: [convoy.kumodo.io], resources: [releaseinventories], verbs: [patch]}
     - {apiGroups: [convoy.kumodo.io], resources: [releases], verbs: [patch]}
-    - {apiGroups: [''], resources: [endpoints, events, limitranges, namespaces, nodes, persistentvolumeclaims, persistentvolumes, pods, pods/log, podtemplates, replicationcontrollers, resourcequotas, services], verbs: [get, list, watch]}
+    - {apiGroups: [''], resources: [endpoints, events, limitranges, namespaces, nodes, persistentvolumeclaims, persistentvolumes, pods, podtemplates, replicationcontrollers, resourcequotas, services], verbs: [get, list, watch]}
     - {apiGroups: [admissionregistration.k8s.io], resources: [mutatingwebhookconfigurations, validatingadmissionpolicies, validatingadmissionpolicybindings, validatingwebhookconfigurations], verbs: [get, list, watch]}
     - {apiGroups: [apiextensions.k8s.io], resources: [customresourcedefinitions], verbs: [get, list, watch]}
     - {apiGroups: [apiregistration.k8s.io], resources: [apiservices], verbs: [get, list, watch]}

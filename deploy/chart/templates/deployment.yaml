@@ -69,6 +69,8 @@ spec:
           resources: {{- toYaml . | nindent 12 }}
           {{- end }}
           securityContext:
+            runAsNonRoot: true
+            seccompProfile: {type: RuntimeDefault}
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities: {drop: [ALL]}
@@ -85,7 +87,7 @@ spec:
         - name: cache
           emptyDir: {sizeLimit: 4Gi}
         - name: tmp
-          emptyDir: {}
+          emptyDir: {sizeLimit: 1Gi}
         {{- if $hasSqlite }}
         - name: data
           persistentVolumeClaim: {claimName: convoy-recovery}

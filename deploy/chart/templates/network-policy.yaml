@@ -5,7 +5,12 @@ kind: NetworkPolicy
 spec:
   podSelector:
     matchLabels: {{- include "convoy.selectorLabels" . | nindent 6 }}
+  {{- with .Values.networkPolicy.egress }}
+  policyTypes: [Ingress, Egress]
+  egress: {{- toYaml . | nindent 4 }}
+  {{- else }}
   policyTypes: [Ingress]
+  {{- end }}
   ingress:
     {{- range include "convoy.ports" . | fromYamlArray }}
     - ports: [{port: {{ .containerPort }}, protocol: TCP}]

@@ -70,7 +70,8 @@ aggregationRule:
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
-{{ include "convoy.metadata" (dict "root" $ "name" (print "convoy-" .) "labels" (dict (print "rbac.authorization.k8s.io/aggregate-to-" .) "true")) }}
+{{- $labels := dict (print "rbac.authorization.k8s.io/aggregate-to-" .) (toString $.Values.rbac.aggregateToDefaultRoles) }}
+{{ include "convoy.metadata" (dict "root" $ "name" (print "convoy-" .) "labels" $labels) }}
 rules: {{- get $permissions.users . | toYaml | nindent 2 }}
 {{- end }}
 ---

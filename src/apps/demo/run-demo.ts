@@ -52,6 +52,7 @@ export async function runDemo(options: DemoOptions, signal: AbortSignal): Promis
     read: [],
     shippedRuleSets: true,
     networkPolicy: false,
+    admissionPolicy: false,
     operatorFlags: [],
   });
   const namespaces = [NAMESPACE, demo.namespace].map((name) => ({

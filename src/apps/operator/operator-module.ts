@@ -60,8 +60,6 @@ export interface OperatorContext
       'namespace' | 'sources' | 'parseYaml' | 'readValues' | 'ruleRunner' | 'events' | 'recovery' | 'onListening'
     > {
   readonly options: OperatorOptions;
-  /** Aborts on shutdown. */
-  readonly signal: AbortSignal;
   /** The home cluster. Requests are counted, and writes time out before the Lease expires. */
   readonly cluster: Cluster;
   /** Factory of target cluster clients. */
@@ -94,7 +92,7 @@ export interface OperatorModule<Kind extends string = string> {
   isEnabled(controllers: ReadonlySet<ControllerName>): boolean;
   /** The kinds that it watches, keyed by the name shown in `/readyz`. */
   readonly informers: Readonly<Record<Kind, CachedKind>>;
-  /** Called once, before anything runs, the informers included. */
+  /** Called once, before anything runs. */
   setUp(
     operator: OperatorContext,
     informers: Readonly<Record<Kind, Informer>>,

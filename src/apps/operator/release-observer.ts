@@ -7,6 +7,7 @@ import { ObjectCache } from '../../clusters/object-cache.ts';
 import type { WatchScope } from '../../clusters/watched-kind.ts';
 import { driftController } from '../../controllers/drift/index.ts';
 import { releaseHealthController } from '../../controllers/release-health/index.ts';
+import type { KubernetesObject } from '../../core/object/kubernetes-object.ts';
 import { hasFinished } from '../../core/release/health/index.ts';
 import { RELEASE_LABEL } from '../../core/release/names.ts';
 import { releaseLabelOf } from '../../core/release/ownership.ts';
@@ -33,6 +34,8 @@ export interface ReleaseObserverOptions {
   };
   /** Started by the caller. */
   readonly clusters: ClusterCache;
+  /** The shipped rule sets, if the operator creates them. */
+  readonly shippedRuleSets?: readonly KubernetesObject[] | undefined;
   readonly ruleRunner: RuleRunner;
   readonly events: EventRecorder;
   /** Shared by the release, health and drift controllers of the process. */
@@ -68,6 +71,7 @@ export function releaseObserver(context: ControllerContext, options: ReleaseObse
   });
   const rules = new RuleSetCache({
     informers: [informers.globalRuleSets, informers.localRuleSets],
+    fallbacks: options.shippedRuleSets,
     runner,
     labels: [RELEASE_LABEL],
   });

@@ -98,7 +98,6 @@ export async function operate(
       const context: OperatorContext = {
         ...dependencies,
         options,
-        signal,
         cluster,
         clients,
         clusters,

@@ -7,7 +7,7 @@ import { asError } from '../../runtime/as-error.ts';
 import { pause } from '../../runtime/pause.ts';
 import type { OperatorContext } from './operator-module.ts';
 
-type StartUp = Pick<OperatorContext, 'cluster' | 'clock' | 'log' | 'namespace' | 'signal'>;
+type StartUp = Pick<OperatorContext, 'cluster' | 'clock' | 'log' | 'namespace'> & { readonly signal: AbortSignal };
 
 /** Delay (ms) between attempts. */
 const RETRY_DELAY = 2_000;

@@ -51,6 +51,10 @@ export const addInstallCommand: AddCommand = (program, context) => {
       'shipped: the operator manages the built-in rule sets; none: you do (default: shipped)',
     )
     .option('--no-network-policy', 'omit the NetworkPolicy')
+    .option(
+      '--no-admission-policy',
+      "omit the policy that restricts the operator's Secrets; for Kubernetes before 1.30",
+    )
     .option('--cluster-admin', 'bind the operator to cluster-admin and use that for Releases without a ServiceAccount')
     .option('--only <part>', 'print only one part: crds, rbac, operator, or rules (for --rule-sets none)')
     .option('--dry-run', 'no effect: the command only prints')

@@ -44,6 +44,7 @@ export interface InstallFlags extends RecoveryFlags {
   readonly read?: readonly string[];
   readonly ruleSets?: string;
   readonly networkPolicy: boolean;
+  readonly admissionPolicy: boolean;
   readonly k0rdentProvider?: string;
   readonly tenant?: string;
   readonly only?: string;
@@ -90,6 +91,7 @@ function parseFlags(flags: InstallFlags, operatorFlags: readonly string[], io: C
     read: (flags.read ?? []).map(validateResource),
     shippedRuleSets: appliesShippedRuleSets(flags),
     networkPolicy: flags.networkPolicy,
+    admissionPolicy: flags.admissionPolicy,
     operatorFlags,
   };
 }

@@ -12,7 +12,7 @@ import { readConditions } from '../../core/conditions/conditions.ts';
 import { selectRuleSets } from '../../core/health/index.ts';
 import { asList, asMap, asString, field, isMap, type JsonMap } from '../../core/object/fields.ts';
 import type { KubernetesObject } from '../../core/object/kubernetes-object.ts';
-import { readMetadata } from '../../core/object/metadata.ts';
+import { isTerminating, readMetadata } from '../../core/object/metadata.ts';
 import { CRDS } from '../../core/object/resource-types.ts';
 import { ROLLBACK_NEEDS_HEALTH } from '../../core/release/attempt/index.ts';
 import { NO_RULE_SET } from '../../core/release/health/healthy-condition.ts';
@@ -77,6 +77,13 @@ async function* checkCrds(
 
 /** Compares an installed CRD's fields with this version's, to detect an older or newer CRD. Undefined if they match. */
 function compareCrd({ plural, spec, status }: OwnKind, crd: KubernetesObject): Check | undefined {
+  if (isTerminating(crd)) {
+    return {
+      state: 'problem',
+      subject: SUBJECT,
+      text: `the ${plural} CRD is being deleted; run \`convoy uninstall\` to finish that`,
+    };
+  }
   const versions = asList(field(crd['spec'], 'versions')).map(asMap);
   const version = versions.find(({ name }) => name === VERSION);
   const schema = asMap(field(field(field(version, 'schema'), 'openAPIV3Schema'), 'properties'));

@@ -2,6 +2,7 @@
 export const NAME = 'convoy';
 /** Name of the operator's main roles and bindings. */
 export const OPERATOR_ROLE = 'convoy-operator';
+export const CERTIFICATE_SECRET = `${NAME}-aggregated-api`;
 export const DEFAULT_NAMESPACE = 'convoy-system';
 /** Repository of the image as long as none is published: a registry on the user's machine. */
 export const LOCAL_REPOSITORY = 'localhost:5000/convoy';

@@ -36,6 +36,8 @@ export interface InstallOptions {
   readonly read: readonly string[];
   readonly shippedRuleSets: boolean;
   readonly networkPolicy: boolean;
+  /** Whether a ValidatingAdmissionPolicy restricts the operator's writes of Secrets and of its APIService. */
+  readonly admissionPolicy: boolean;
   /** Further flags of `convoy operator`. */
   readonly operatorFlags: readonly string[];
 }

@@ -1,5 +1,5 @@
 import { GROUP, INVENTORIES, RELEASES, SUBRESOURCES_GROUP, VERSION } from '../../core/api/index.ts';
-import { NAME } from './names.ts';
+import { CERTIFICATE_SECRET, NAME } from './names.ts';
 import { type PolicyRule, READ, rule } from './rbac-builders.ts';
 import { READS } from './rbac-read-rules.ts';
 
@@ -106,10 +106,7 @@ export const PERMISSIONS = {
     // For stored renders.
     release: [rule('', 'secrets', ['get', 'list', 'create', 'patch', 'delete'])],
     observer: [rule('', 'secrets', ['get'])],
-    aggregatedApi: [
-      rule('', 'secrets', ['create']),
-      rule('', 'secrets', [...READ, 'update'], [`${NAME}-aggregated-api`]),
-    ],
+    aggregatedApi: [rule('', 'secrets', ['create']), rule('', 'secrets', [...READ, 'update'], [CERTIFICATE_SECRET])],
   },
   /** In each namespace in which Deployments may be rolled back. */
   recovery: {

@@ -8,7 +8,7 @@ import { type PolicyRule, READ, rule } from './rbac-builders.ts';
  * `*` includes `pods/exec` and `nodes/proxy`, which `get` alone gives access to.
  */
 const BUILT_IN: Readonly<Record<string, string>> = {
-  '': 'endpoints events limitranges namespaces nodes persistentvolumeclaims persistentvolumes pods pods/log podtemplates replicationcontrollers resourcequotas services',
+  '': 'endpoints events limitranges namespaces nodes persistentvolumeclaims persistentvolumes pods podtemplates replicationcontrollers resourcequotas services',
   'admissionregistration.k8s.io':
     'mutatingwebhookconfigurations validatingadmissionpolicies validatingadmissionpolicybindings validatingwebhookconfigurations',
   'apiextensions.k8s.io': 'customresourcedefinitions',

@@ -1,6 +1,7 @@
 import type { KubernetesObject } from '../../core/object/kubernetes-object.ts';
 import { isRecoveryOnly } from '../operator.ts';
 import { NAME, OPERATOR_ROLE } from './names.ts';
+import { operatorPolicy } from './operator-policy.ts';
 import type { InstallOptions } from './options.ts';
 import { PERMISSIONS } from './permissions.ts';
 import {
@@ -65,6 +66,7 @@ function operatorAccess(options: InstallOptions, subject: object): readonly Kube
   ];
   const authenticationReader = { kind: 'Role', name: 'extension-apiserver-authentication-reader' } as const;
   return [
+    ...(options.admissionPolicy && !clusterAdmin ? operatorPolicy(namespace) : []),
     clusterRole(OPERATOR_ROLE, clusterRules),
     clusterRoleBinding(OPERATOR_ROLE, OPERATOR_ROLE, subject),
     ...(controllers.has('observer') || controllers.has('services')

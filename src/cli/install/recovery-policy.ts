@@ -1,7 +1,7 @@
 import type { KubernetesObject } from '../../core/object/kubernetes-object.ts';
+import { admissionPolicy, equalExcept, isOperator, keyIn } from './admission-policy.ts';
 import type { InstallOptions } from './options.ts';
 
-const API_VERSION = 'admissionregistration.k8s.io/v1';
 const VERSION_LABELS = keyIn('version', 'app.kubernetes.io/version');
 /** Matches an image without its tag and digest. A colon before the last slash belongs to the registry's port. */
 const REPOSITORY = '^([^@]*/)?[^:@]*';
@@ -30,30 +30,19 @@ export const RECOVERY_VALIDATIONS = [
  * in their pods.
  */
 export function recoveryPolicy({ namespace, clusterAdmin }: InstallOptions): readonly KubernetesObject[] {
-  const metadata = { name: `convoy-recovery.${namespace}` };
-  const spec = {
-    failurePolicy: 'Fail',
+  return admissionPolicy(`convoy-recovery.${namespace}`, {
     matchConstraints: {
       resourceRules: [{ apiGroups: ['apps'], apiVersions: ['v1'], operations: ['UPDATE'], resources: ['deployments'] }],
     },
     matchConditions: [
-      { name: 'operator', expression: `request.userInfo.username == 'system:serviceaccount:${namespace}:convoy'` },
+      isOperator(namespace),
       // With --cluster-admin this ServiceAccount also applies Releases: the policy catches mistakes, but not attackers.
       ...(clusterAdmin
         ? [{ name: 'rollback', expression: "request.options.?fieldManager.orValue('') == 'convoy-recovery'" }]
         : []),
     ],
     validations: RECOVERY_VALIDATIONS,
-  };
-  return [
-    { apiVersion: API_VERSION, kind: 'ValidatingAdmissionPolicy', metadata, spec },
-    {
-      apiVersion: API_VERSION,
-      kind: 'ValidatingAdmissionPolicyBinding',
-      metadata,
-      spec: { policyName: metadata.name, validationActions: ['Deny'] },
-    },
-  ];
+  });
 }
 
 function mapValidation(path: string, mayChange: string): object {
@@ -83,13 +72,4 @@ function containersValidation(list: string): object {
  */
 function select(root: string, path: string, fallback: string): string {
   return `dyn(${root}).?${path}.orValue(dyn(${fallback}))`;
-}
-
-/** Returns CEL that compares two maps, apart from each `key` that meets the condition. */
-function equalExcept(a: string, b: string, condition: string): string {
-  return `${a}.all(key, ${condition} || ${a}[?key] == ${b}[?key]) && ${b}.all(key, ${condition} || key in ${a})`;
-}
-
-function keyIn(...keys: readonly string[]): string {
-  return `key in [${keys.map((key) => `'${key}'`).join(', ')}]`;
 }

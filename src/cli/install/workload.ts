@@ -128,6 +128,8 @@ function container(options: InstallOptions): object {
     readinessProbe: { ...probe('/readyz'), periodSeconds: 5 },
     resources: RESOURCES,
     securityContext: {
+      runAsNonRoot: true,
+      seccompProfile: POD_SECURITY_CONTEXT.seccompProfile,
       allowPrivilegeEscalation: false,
       readOnlyRootFilesystem: true,
       capabilities: { drop: ['ALL'] },
@@ -166,7 +168,7 @@ function deployment(options: InstallOptions): KubernetesObject {
           containers: [container(options)],
           volumes: [
             { name: 'cache', emptyDir: { sizeLimit: '4Gi' } },
-            { name: 'tmp', emptyDir: {} },
+            { name: 'tmp', emptyDir: { sizeLimit: '1Gi' } },
             ...(hasSqlite ? [{ name: 'data', persistentVolumeClaim: { claimName: RECOVERY_NAME } }] : []),
           ],
         },

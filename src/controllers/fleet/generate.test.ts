@@ -2,6 +2,7 @@ import { symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { expect, it } from 'vitest';
+import { OVERSIZED } from '../../core/object/cached-metadata.ts';
 import { FleetHarness, GIT, listOf, variable, WAVES } from './fleet-harness.fixture.ts';
 
 const named = (name: string) => ({ metadata: { name, labels: null } });
@@ -50,6 +51,10 @@ it('keeps its Releases if the Secrets of its namespace cannot be listed', async 
   h.mayListSecrets = false;
   expect(await h.step()).toEqual([]);
   expect(await h.ready()).toContain('convoy cannot list Secrets in namespace default');
+  h.mayListSecrets = true;
+  await h.addSecret({ name: 'large', annotations: { [OVERSIZED]: 'true' } });
+  expect(await h.step()).toEqual([]);
+  expect(await h.ready()).toContain('Secret large has over');
 });
 
 it('keeps the type of a whole value, and never interprets what it inserts', async () => {

@@ -1,6 +1,7 @@
 import type { Fleet } from '../../core/api/index.ts';
 import { FleetError } from '../../core/fleet/fleet-error.ts';
 import type { Generated } from '../../core/fleet/member.ts';
+import { MAX_CACHED_METADATA, OVERSIZED } from '../../core/object/cached-metadata.ts';
 import { matchesSelector } from '../../core/object/label-selector.ts';
 import { type ResourceMetadata, readMetadata } from '../../core/object/metadata.ts';
 import { MINUTE, SECOND } from '../../core/object/time-units.ts';
@@ -96,8 +97,14 @@ export class GeneratorCache {
     }
     const selected = await mapInSlices(secrets.store.inNamespace(metadata.namespace), (object) => {
       const secret = readMetadata(object);
-      return selectors.some((selector) => matchesSelector(selector, secret.labels)) ? [secret] : [];
+      return OVERSIZED in secret.annotations || selectors.some((selector) => matchesSelector(selector, secret.labels))
+        ? [secret]
+        : [];
     });
-    return selected.flat();
+    const oversized = selected.flat().find(({ annotations }) => OVERSIZED in annotations);
+    if (oversized === undefined) return selected.flat();
+    return new FleetError(
+      `Secret ${oversized.name} has over ${MAX_CACHED_METADATA} characters of labels and variables; shorten them`,
+    );
   }
 }

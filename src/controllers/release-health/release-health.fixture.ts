@@ -103,6 +103,7 @@ export class HealthHarness {
   /** Status lint findings in any stored Release. */
   readonly faults: string[] = [];
   clients: ClusterClients = clientsOf(this.target, 'target');
+  shippedRuleSets: readonly Json[] | undefined;
   /** Whether this replica owns the Releases. */
   owned = true;
   readonly #gained = new Set<GainListener>();
@@ -140,6 +141,7 @@ export class HealthHarness {
       statusWrites: new WriteSerializer(this.clock),
       operatorNamespace: 'default',
       home: this.home,
+      shippedRuleSets: this.shippedRuleSets,
       ruleRunner: directRuleRunner(),
       informers,
       clusters: clustersOf(this.clock, { of: (ref, ending) => this.clients.of(ref, ending) }, signal),

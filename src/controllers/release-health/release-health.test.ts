@@ -30,6 +30,22 @@ afterEach(async () => {
 });
 
 describe('the Healthy condition', () => {
+  it('uses the built-in copy of a shipped rule set while the cluster has none of that name', async () => {
+    harness = new HealthHarness();
+    harness.shippedRuleSets = [
+      { kind: 'GlobalHealthRuleSet', metadata: { name: 'widgets' }, spec: { rules: [WIDGET_RULE] } },
+    ];
+    harness.ruleSet([]);
+    harness.widget('a', 'Busy');
+    harness.release(ALL, [widgetEntry('a')]);
+    await harness.start();
+    expect(harness.entries()[0]?.state).toBe('Progressing');
+    harness.ruleSet([{ ...WIDGET_RULE, healthy: 'true' }], { name: 'widgets' });
+    await harness.settle();
+    await harness.clock.advance(MINUTE);
+    expect(harness.entries()[0]?.state).toBe('Healthy');
+  });
+
   it.each(['globalhealthrulesets', 'healthrulesets'])('is not written until %s are listed', async (delayed) => {
     begin().widget('a', 'Busy');
     harness.release(ALL, [widgetEntry('a')]);

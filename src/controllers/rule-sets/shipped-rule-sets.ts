@@ -7,7 +7,6 @@ import { isConflict, isNotFound } from '../../ports/errors.ts';
 import { DONE, type Result } from '../../runtime/controller.ts';
 import { type ControllerContext, newController } from '../../runtime/controller-builder.ts';
 import type { Informer } from '../../runtime/informer.ts';
-import { listAll } from '../../runtime/list-all.ts';
 import type { Runnable } from '../../runtime/manager.ts';
 import { RENEWAL_DELAY } from '../../runtime/ownership.ts';
 import { sha256 } from '../../runtime/sha256.ts';
@@ -18,23 +17,9 @@ const FIELD_MANAGER = `convoy-${NAME}`;
 const RULE_SETS = { type: GLOBAL_HEALTH_RULE_SETS, namespace: '' };
 
 export interface ShippedRuleSetsOptions {
-  readonly cluster: Pick<Cluster, 'list' | 'create' | 'update' | 'delete'>;
+  readonly cluster: Pick<Cluster, 'create' | 'update' | 'delete'>;
   /** The GlobalHealthRuleSets of this version of convoy. */
   readonly shipped: readonly KubernetesObject[];
-}
-
-/**
- * Creates the shipped rule sets that don't exist. Call it before the informers start: with only some of the sets, an
- * object whose rule is missing would be Healthy. Throws ApiError or TransportError.
- */
-export async function createShippedRuleSets(
-  { cluster, shipped }: ShippedRuleSetsOptions,
-  signal: AbortSignal,
-): Promise<void> {
-  const { items } = await listAll(cluster, RULE_SETS, { signal });
-  for (const change of ruleSetChanges(shipped, items, sha256)) {
-    if (change.action === 'create') await write(cluster, change, signal);
-  }
 }
 
 /**

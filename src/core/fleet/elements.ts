@@ -1,4 +1,5 @@
 import { type FleetSpec, MAX_FLEET_RELEASES } from '../api/fleet.ts';
+import { VARIABLE_ANNOTATION } from '../object/cached-metadata.ts';
 import type { JsonMap } from '../object/fields.ts';
 import { type LabelMatcher, type LabelSelector, readLabelSelector, selectorText } from '../object/label-selector.ts';
 import type { ResourceMetadata } from '../object/metadata.ts';
@@ -16,9 +17,6 @@ export interface Element {
   /** Name of its kubeconfig Secret. */
   readonly cluster?: string;
 }
-
-/** Other annotations aren't variables, because tools copy the data of a Secret into them. */
-const VARIABLE_ANNOTATION = 'vars.convoy.kumodo.io/';
 
 /** Returns every combination of a generator's list elements, folders and clusters. Throws FleetError. */
 export function elementsOf(

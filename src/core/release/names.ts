@@ -54,6 +54,7 @@ export const PAUSED_SETTINGS = `${PREFIX}paused-settings`;
 export const HAND_OVER_TO = `${PREFIX}hand-over-to`;
 
 // Annotations and type of the Secrets that store renders.
+export const RENDER_SECRET_PREFIX = 'convoy-render-';
 export const RENDER_SECRET_TYPE = `${PREFIX}render`;
 /** The uid of the Release that the render is stored for. */
 export const RELEASE_UID = `${PREFIX}release-uid`;

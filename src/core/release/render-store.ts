@@ -2,7 +2,14 @@ import { asString, field } from '../object/fields.ts';
 import type { KubernetesObject } from '../object/kubernetes-object.ts';
 import { fromBase64, toBase64 } from './base64.ts';
 import { shortRef } from './canonical.ts';
-import { RELEASE_LABEL, RELEASE_UID, RENDER_CHUNK, RENDER_REF, RENDER_SECRET_TYPE } from './names.ts';
+import {
+  RELEASE_LABEL,
+  RELEASE_UID,
+  RENDER_CHUNK,
+  RENDER_REF,
+  RENDER_SECRET_PREFIX,
+  RENDER_SECRET_TYPE,
+} from './names.ts';
 import type { Owner } from './ownership.ts';
 
 /** Chunk size. A Secret is limited to 1 MiB, and this leaves a margin for metadata and encoding. */
@@ -21,7 +28,7 @@ export interface RenderLocation {
 
 /** Returns the name of the Secret that holds a chunk (1-based) of a render. */
 export function renderSecretName(releaseUid: string, renderRef: string, chunk: number): string {
-  return `convoy-render-${releaseUid}-${shortRef(renderRef)}${chunk === 1 ? '' : `-${chunk}`}`;
+  return `${RENDER_SECRET_PREFIX}${releaseUid}-${shortRef(renderRef)}${chunk === 1 ? '' : `-${chunk}`}`;
 }
 
 interface CompressedRender {

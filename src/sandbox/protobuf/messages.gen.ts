@@ -3,6 +3,8 @@
 /** Kinds and their fields by number, as JSON. Parsed on first use, because most clients send JSON. */
 export const MESSAGES_JSON = `{"kinds":{
 "DeleteOptions":"meta.v1.DeleteOptions",
+"admissionregistration.k8s.io/v1 ValidatingAdmissionPolicy":"admissionregistration.v1.ValidatingAdmissionPolicy",
+"admissionregistration.k8s.io/v1 ValidatingAdmissionPolicyBinding":"admissionregistration.v1.ValidatingAdmissionPolicyBinding",
 "apiregistration.k8s.io/v1 APIService":"apiregistration.v1.APIService",
 "apps/v1 ControllerRevision":"apps.v1.ControllerRevision",
 "apps/v1 DaemonSet":"apps.v1.DaemonSet",
@@ -49,6 +51,23 @@ export const MESSAGES_JSON = `{"kinds":{
 "v1 Service":"core.v1.Service",
 "v1 ServiceAccount":"core.v1.ServiceAccount"
 },"types":{
+"admissionregistration.v1.AuditAnnotation":"1:key:!string,2:valueExpression:!string",
+"admissionregistration.v1.ExpressionWarning":"2:fieldRef:!string,3:warning:!string",
+"admissionregistration.v1.MatchCondition":"1:name:!string,2:expression:!string",
+"admissionregistration.v1.MatchResources":"1:namespaceSelector:!meta.v1.LabelSelector,2:objectSelector:!meta.v1.LabelSelector,3:resourceRules:[admissionregistration.v1.NamedRuleWithOperations,4:excludeResourceRules:[admissionregistration.v1.NamedRuleWithOperations,7:matchPolicy:!string",
+"admissionregistration.v1.NamedRuleWithOperations":"1:resourceNames:[string,2::!admissionregistration.v1.RuleWithOperations",
+"admissionregistration.v1.ParamKind":"1:apiVersion:string,2:kind:string",
+"admissionregistration.v1.ParamRef":"1:name:string,2:namespace:string,3:selector:!meta.v1.LabelSelector,4:parameterNotFoundAction:!string",
+"admissionregistration.v1.Rule":"1:apiGroups:[string,2:apiVersions:[string,3:resources:[string,4:scope:!string",
+"admissionregistration.v1.RuleWithOperations":"1:operations:[string,2::!admissionregistration.v1.Rule",
+"admissionregistration.v1.TypeChecking":"1:expressionWarnings:[admissionregistration.v1.ExpressionWarning",
+"admissionregistration.v1.ValidatingAdmissionPolicy":"1:metadata:meta.v1.ObjectMeta,2:spec:admissionregistration.v1.ValidatingAdmissionPolicySpec,3:status:admissionregistration.v1.ValidatingAdmissionPolicyStatus",
+"admissionregistration.v1.ValidatingAdmissionPolicyBinding":"1:metadata:meta.v1.ObjectMeta,2:spec:admissionregistration.v1.ValidatingAdmissionPolicyBindingSpec",
+"admissionregistration.v1.ValidatingAdmissionPolicyBindingSpec":"1:policyName:string,2:paramRef:!admissionregistration.v1.ParamRef,3:matchResources:!admissionregistration.v1.MatchResources,4:validationActions:[string",
+"admissionregistration.v1.ValidatingAdmissionPolicySpec":"1:paramKind:!admissionregistration.v1.ParamKind,2:matchConstraints:!admissionregistration.v1.MatchResources,3:validations:[admissionregistration.v1.Validation,4:failurePolicy:!string,5:auditAnnotations:[admissionregistration.v1.AuditAnnotation,6:matchConditions:[admissionregistration.v1.MatchCondition,7:variables:[admissionregistration.v1.Variable",
+"admissionregistration.v1.ValidatingAdmissionPolicyStatus":"1:observedGeneration:int,2:typeChecking:!admissionregistration.v1.TypeChecking,3:conditions:[meta.v1.Condition",
+"admissionregistration.v1.Validation":"1:expression:!string,2:message:string,3:reason:!string,4:messageExpression:string",
+"admissionregistration.v1.Variable":"1:name:!string,2:expression:!string",
 "apiregistration.v1.APIService":"1:metadata:meta.v1.ObjectMeta,2:spec:apiregistration.v1.APIServiceSpec,3:status:apiregistration.v1.APIServiceStatus",
 "apiregistration.v1.APIServiceCondition":"1:type:!string,2:status:!string,3:lastTransitionTime:time,4:reason:string,5:message:string",
 "apiregistration.v1.APIServiceSpec":"1:service:!apiregistration.v1.ServiceReference,2:group:string,3:version:string,4:insecureSkipTLSVerify:bool,5:caBundle:bytes,7:groupPriorityMinimum:!int,8:versionPriority:!int",

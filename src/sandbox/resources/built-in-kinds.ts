@@ -131,6 +131,15 @@ export const BUILT_IN_KINDS: readonly KindRow[] = [
   named('rbac.authorization.k8s.io', 'v1', 'RoleBinding', { resource: 'rolebindings', scope: 'namespaced' }),
   named('rbac.authorization.k8s.io', 'v1', 'ClusterRole', { resource: 'clusterroles', scope: 'cluster' }),
   named('rbac.authorization.k8s.io', 'v1', 'ClusterRoleBinding', { resource: 'clusterrolebindings', scope: 'cluster' }),
+  named('admissionregistration.k8s.io', 'v1', 'ValidatingAdmissionPolicy', {
+    resource: 'validatingadmissionpolicies',
+    scope: 'cluster',
+    subresources: STATUS,
+  }),
+  named('admissionregistration.k8s.io', 'v1', 'ValidatingAdmissionPolicyBinding', {
+    resource: 'validatingadmissionpolicybindings',
+    scope: 'cluster',
+  }),
   named('apiregistration.k8s.io', 'v1', 'APIService', {
     resource: 'apiservices',
     scope: 'cluster',

@@ -1,3 +1,5 @@
+import { catalogue } from '../../../catalogue/index.ts';
+import { ruleSetObjects } from '../../../catalogue/rule-set-objects.ts';
 import type { OperatorModule } from '../operator-module.ts';
 import { releaseObserver } from '../release-observer.ts';
 import { GLOBAL_RULE_SET, INVENTORY, LOCAL_RULE_SET, RELEASE } from './kinds.ts';
@@ -16,6 +18,7 @@ export const releaseHealth: OperatorModule<'releases' | 'inventories' | 'globalR
     const controller = releaseObserver(operator, {
       home,
       operatorNamespace,
+      shippedRuleSets: operator.options.shippedRuleSets ? ruleSetObjects(catalogue()) : undefined,
       ruleRunner,
       informers,
       clusters,

@@ -1,8 +1,7 @@
 import { catalogue } from '../../../catalogue/index.ts';
 import { ruleSetObjects } from '../../../catalogue/rule-set-objects.ts';
 import { ruleSetControllers } from '../../../controllers/rule-sets/index.ts';
-import { createShippedRuleSets, shippedRuleSetController } from '../../../controllers/rule-sets/shipped-rule-sets.ts';
-import { asError } from '../../../runtime/as-error.ts';
+import { shippedRuleSetController } from '../../../controllers/rule-sets/shipped-rule-sets.ts';
 import type { OperatorModule } from '../operator-module.ts';
 import { GLOBAL_RULE_SET, LOCAL_RULE_SET } from './kinds.ts';
 
@@ -10,14 +9,11 @@ import { GLOBAL_RULE_SET, LOCAL_RULE_SET } from './kinds.ts';
 export const ruleSets: OperatorModule<'globalRuleSets' | 'localRuleSets'> = {
   isEnabled: (controllers) => controllers.has('observer'),
   informers: { globalRuleSets: GLOBAL_RULE_SET, localRuleSets: LOCAL_RULE_SET },
-  setUp: async (operator, { globalRuleSets: global, localRuleSets: local }) => {
-    const { cluster, ruleRunner, options, log, signal } = operator;
+  setUp: (operator, { globalRuleSets: global, localRuleSets: local }) => {
+    const { cluster, ruleRunner, options } = operator;
     const controllers = ruleSetControllers(operator, { cluster, ruleRunner, informers: { global, local } });
     if (!options.shippedRuleSets) return { controllers };
     const sets = { cluster, shipped: ruleSetObjects(catalogue()) };
-    await createShippedRuleSets(sets, signal).catch((error: unknown) => {
-      if (!signal.aborted) log.warn({ error: asError(error).message }, 'cannot create the shipped rule sets; retrying');
-    });
     return { controllers: [...controllers, shippedRuleSetController(operator, sets, global)] };
   },
 };

@@ -1,24 +1,17 @@
-import { INVENTORIES, RELEASES } from '../../../core/api/index.ts';
 import { ConvoyError } from '../../../core/errors/index.ts';
 import { displayName } from '../../../core/object/display-name.ts';
 import { type ResourceMetadata, readMetadata } from '../../../core/object/metadata.ts';
 import { truncateList } from '../../../core/object/text.ts';
 import { SECOND } from '../../../core/object/time-units.ts';
-import { INVENTORY_FINALIZER, RELEASE_FINALIZER } from '../../../core/release/names.ts';
 import { ignoreNotFound, isConflict, isNotFound } from '../../../ports/errors.ts';
 import type { WaitLimit } from '../../options/time.ts';
 import { CLI_MANAGER } from '../release/read-release.ts';
 import type { ClusterSession } from '../with-cluster.ts';
-import type { Selection, Step } from './steps.ts';
+import { OWN_OBJECTS, type Selection, type Step } from './steps.ts';
 
 const POLL_INTERVAL = SECOND / 2;
 /** Maximum number of objects that a timeout names. */
 const MAX_NAMED = 5;
-
-const FINALIZED = [
-  { type: { ...RELEASES, kind: 'Release' }, finalizer: RELEASE_FINALIZER },
-  { type: { ...INVENTORIES, kind: 'ReleaseInventory' }, finalizer: INVENTORY_FINALIZER },
-];
 
 export interface FoundObject extends ResourceMetadata {
   readonly kind: string;
@@ -30,10 +23,12 @@ export async function findObjects(
   { connection, call }: ClusterSession,
   selections: readonly Selection[],
 ): Promise<readonly FoundObject[]> {
-  const lists = selections.map(async ({ type, namespace, ...selectors }) => {
+  const lists = selections.map(async ({ type, namespace, tenantPrefix = '', ...selectors }) => {
     const options = { ...selectors, ...call, as: 'metadata' } as const;
     const objects = (await ignoreNotFound(connection.listAll({ type, namespace }, options))) ?? [];
-    return objects.map((object) => ({ ...readMetadata(object), kind: type.kind, type }));
+    return objects
+      .map((object) => ({ ...readMetadata(object), kind: type.kind, type }))
+      .filter(({ name }) => name.startsWith(tenantPrefix));
   });
   return (await Promise.all(lists)).flat();
 }
@@ -43,9 +38,10 @@ export async function performStep(session: ClusterSession, step: Step, limit: Wa
   const { cluster, clock } = session.connection;
   const deadline = clock.now() + limit.timeout;
   for (let isFirstRound = true; ; isFirstRound = false) {
-    const found = await findObjects(session, step.selections);
+    const selections = step.selections.filter(({ tenantPrefix }) => isFirstRound || tenantPrefix === undefined);
+    const found = await findObjects(session, selections);
     if (found.length === 0) return;
-    if (!isFirstRound && clock.now() >= deadline) throw await timeoutError(session, step, found, limit);
+    if (!isFirstRound && clock.now() >= deadline) throw timeoutError(step, found, limit);
     for (const { type, kind, namespace, name, uid, deletionTimestamp } of found) {
       if (deletionTimestamp !== '') continue;
       // In the foreground, the Deployment remains until its pods have stopped.
@@ -58,17 +54,13 @@ export async function performStep(session: ClusterSession, step: Step, limit: Wa
   }
 }
 
-/** Removes convoy's finalizers from all Releases and inventories, and leaves those of other controllers. */
+/** Removes all finalizers from the objects of convoy's kinds. A tenant's own would keep the CRD terminating. */
 async function removeFinalizers(session: ClusterSession): Promise<void> {
+  const patch = { metadata: { finalizers: null } };
   const options = { fieldManager: CLI_MANAGER, ...session.call };
-  for (const { type, finalizer } of FINALIZED) {
-    for (const { namespace, name, resourceVersion, finalizers } of await findObjects(session, [
-      { type, namespace: '' },
-    ])) {
-      if (!finalizers.includes(finalizer)) continue;
-      const metadata = { resourceVersion, finalizers: finalizers.filter((one) => one !== finalizer) };
-      await ignoreStale(session.connection.cluster.patch({ type, namespace, name }, 'merge', { metadata }, options));
-    }
+  for (const { type, namespace, name, finalizers } of await findObjects(session, OWN_OBJECTS)) {
+    if (finalizers.length === 0) continue;
+    await ignoreStale(session.connection.cluster.patch({ type, namespace, name }, 'merge', patch, options));
   }
 }
 
@@ -81,16 +73,8 @@ async function ignoreStale(request: Promise<unknown>): Promise<void> {
   }
 }
 
-async function timeoutError(
-  session: ClusterSession,
-  step: Step,
-  found: readonly FoundObject[],
-  limit: WaitLimit,
-): Promise<ConvoyError> {
-  // A CRD waits for its objects.
-  const selections = step.removesFinalizers ? FINALIZED.map(({ type }) => ({ type, namespace: '' })) : [];
-  const blockers = await findObjects(session, selections);
-  const names = (blockers.length > 0 ? blockers : found).map((object) =>
+function timeoutError(step: Step, found: readonly FoundObject[], limit: WaitLimit): ConvoyError {
+  const names = found.map((object) =>
     object.finalizers.length === 0 ? displayName(object) : `${displayName(object)} (${object.finalizers.join(', ')})`,
   );
   const what = `waiting for the deletion of ${truncateList(names, MAX_NAMED).join(', ')}${step.hint ? `; ${step.hint}` : ''}`;

@@ -1,5 +1,6 @@
 import { STATE_MANAGEMENT_PROVIDERS } from '../../../controllers/services/kinds.ts';
 import { isAdapterOf } from '../../../controllers/services/service-set-ownership.ts';
+import { plainLine } from '../../../core/errors/index.ts';
 import { displayName } from '../../../core/object/display-name.ts';
 import { fieldAt } from '../../../core/object/fields.ts';
 import { readMetadata } from '../../../core/object/metadata.ts';
@@ -97,7 +98,7 @@ async function describePlan(
     .flatMap(({ title, objects, isSummarized }) =>
       isSummarized
         ? [`- ${title} (${plural(objects.length, 'object')})`]
-        : [`- ${title}:`, ...objects.map((object) => `    ${displayName(object)}`)],
+        : [`- ${title}:`, ...objects.map((object) => `    ${plainLine(displayName(object))}`)],
     );
   const releases = flags.deleteWorkloads ? [] : await findObjects(session, [ALL_RELEASES]);
   const kept = releases.length === 0 ? [] : [`The objects of ${plural(releases.length, 'Release')} keep running.`];

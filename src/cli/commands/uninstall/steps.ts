@@ -1,4 +1,4 @@
-import { FLEETS, GROUP, OWN_KINDS, RELEASES } from '../../../core/api/index.ts';
+import { FLEETS, GROUP, OWN_KINDS, RELEASES, VERSION } from '../../../core/api/index.ts';
 import {
   API_SERVICES,
   CLUSTER_ROLE_BINDINGS,
@@ -9,13 +9,18 @@ import {
   SECRETS,
   SERVICE_ACCOUNTS,
 } from '../../../core/object/resource-types.ts';
-import { RENDER_SECRET_TYPE } from '../../../core/release/names.ts';
-import { NAME, OPERATOR_NAMESPACE_LABEL } from '../../install/names.ts';
+import { RENDER_SECRET_PREFIX, RENDER_SECRET_TYPE } from '../../../core/release/names.ts';
+import { CERTIFICATE_SECRET, NAME, OPERATOR_NAMESPACE_LABEL } from '../../install/names.ts';
 import type { Query } from '../../live/connection.ts';
 
 /** Objects of one resource. `namespace` is '' for all namespaces. */
 export interface Selection extends Omit<Query, 'type' | 'name'> {
   readonly type: Omit<Query['type'], 'namespaced'>;
+  /**
+   * Set for objects in tenants' namespaces: the prefix of their names. They are deleted once and not waited for,
+   * because a tenant could recreate them or add a finalizer.
+   */
+  readonly tenantPrefix?: string;
 }
 
 /** Objects that are deleted together. The next step starts when they are gone. */
@@ -24,7 +29,7 @@ export interface Step {
   readonly selections: readonly Selection[];
   /** Whether the plan shows only the number of objects. */
   readonly isSummarized?: boolean;
-  /** Whether the objects disappear only once convoy's finalizers are removed. */
+  /** Whether the objects disappear only once the finalizers of convoy's kinds are removed. */
   readonly removesFinalizers?: boolean;
   /** What to do after a timeout. */
   readonly hint?: string;
@@ -36,6 +41,10 @@ const ADMISSION = 'admissionregistration.k8s.io';
 const MONITORING = 'monitoring.coreos.com';
 const SECRET = { ...SECRETS, kind: 'Secret' };
 
+export const OWN_OBJECTS: readonly Selection[] = OWN_KINDS.map(({ kind, plural }) => ({
+  type: { group: GROUP, version: VERSION, resource: plural, kind },
+  namespace: '',
+}));
 export const ALL_RELEASES: Selection = { type: { ...RELEASES, kind: 'Release' }, namespace: '' };
 
 /** The steps of `--delete-workloads`. Fleets go first, because they would recreate their Releases. */
@@ -71,9 +80,9 @@ export function operatorSteps(namespace: string): readonly Step[] {
       title: 'its permissions',
       selections: [
         anywhere({ ...CLUSTER_ROLE_BINDINGS, kind: 'ClusterRoleBinding' }),
-        anywhere(v1(RBAC, 'rolebindings', 'RoleBinding')),
+        { ...anywhere(v1(RBAC, 'rolebindings', 'RoleBinding')), tenantPrefix: `${NAME}-` },
         anywhere(v1(RBAC, 'clusterroles', 'ClusterRole')),
-        anywhere(v1(RBAC, 'roles', 'Role')),
+        { ...anywhere(v1(RBAC, 'roles', 'Role')), tenantPrefix: `${NAME}-` },
         here(SECRET),
         here({ ...SERVICE_ACCOUNTS, kind: 'ServiceAccount' }),
         anywhere(v1(ADMISSION, 'validatingadmissionpolicybindings', 'ValidatingAdmissionPolicyBinding')),
@@ -86,7 +95,7 @@ export function operatorSteps(namespace: string): readonly Step[] {
       isSummarized: true,
       selections: [
         { type: { ...LEASES, kind: 'Lease' }, namespace, labelSelector: `convoy.kumodo.io/shards=${NAME}` },
-        { type: SECRET, namespace, fieldSelector: `metadata.name=${NAME}-aggregated-api` },
+        { type: SECRET, namespace, fieldSelector: `metadata.name=${CERTIFICATE_SECRET}` },
       ],
     },
     {
@@ -111,6 +120,8 @@ export const DEFINITION_STEPS: readonly Step[] = [
     title: 'the stored renders',
     isSummarized: true,
     // In all namespaces: after `helm uninstall`, nothing shows where the operator ran.
-    selections: [{ type: SECRET, namespace: '', fieldSelector: `type=${RENDER_SECRET_TYPE}` }],
+    selections: [
+      { type: SECRET, namespace: '', fieldSelector: `type=${RENDER_SECRET_TYPE}`, tenantPrefix: RENDER_SECRET_PREFIX },
+    ],
   },
 ];
