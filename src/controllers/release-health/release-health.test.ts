@@ -1,5 +1,6 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { KubeConfigError } from '../../clusters/cluster-access.ts';
+import { API_VERSION } from '../../core/api/index.ts';
 import { NO_RULE_SET } from '../../core/release/health/healthy-condition.ts';
 import { TransportError } from '../../ports/errors.ts';
 import { HealthHarness, OLDER, RENDER, WIDGET_RULE, widgetEntry } from './release-health.fixture.ts';
@@ -33,9 +34,13 @@ describe('the Healthy condition', () => {
   it('uses the built-in copy of a shipped rule set while the cluster has none of that name', async () => {
     harness = new HealthHarness();
     harness.shippedRuleSets = [
-      { kind: 'GlobalHealthRuleSet', metadata: { name: 'widgets' }, spec: { rules: [WIDGET_RULE] } },
+      {
+        apiVersion: API_VERSION,
+        kind: 'GlobalHealthRuleSet',
+        metadata: { name: 'widgets' },
+        spec: { rules: [WIDGET_RULE] },
+      },
     ];
-    harness.ruleSet([]);
     harness.widget('a', 'Busy');
     harness.release(ALL, [widgetEntry('a')]);
     await harness.start();
