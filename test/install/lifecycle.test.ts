@@ -77,7 +77,7 @@ it('installs the previous chart as restricted pods, and the first Release become
   await cluster.sh(`helm install convoy ${await previousChart()} ${HELM}`);
   expect(await hasNewField()).toBe(false);
   const output = await cluster.sh(...guide('Deploy the first Release'));
-  expect(output).toMatch(/Healthy +Deployment/);
+  expect(output).toMatch(/Deployment +shop +podinfo +Healthy/);
   // It comes from the aggregated API.
   expect(
     await cluster.sh(
