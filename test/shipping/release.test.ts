@@ -89,7 +89,9 @@ describe('the CLI archives', () => {
   it("run with the system's Node, and install the released image by default", () => {
     const folder = extract('without-node');
     expect(existsSync(join(folder, 'node_modules'))).toBe(false);
-    expect(String(run(join(folder, 'bin', 'convoy'), ['install']))).toBe(read('install.yaml'));
+    // The image contains the CLI, so the CLI can't contain the image's digest.
+    const withoutDigest = read('install.yaml').replace(pinnedImage(), `${repository}:${version}\n`);
+    expect(String(run(join(folder, 'bin', 'convoy'), ['install']))).toBe(withoutDigest);
   });
 });
 
