@@ -154,18 +154,6 @@ describe('a Release from Git', () => {
   });
 });
 
-it('diff lists the hooks of a hand-over only if an object would change', async () => {
-  await cluster.create({ type: CONFIG_MAPS, namespace }, config('installed'));
-  const hook = config('hook', 'one', { annotations: { 'convoy.kumodo.io/hook': 'preSync' } });
-  const diff = (text: string) =>
-    convoy('diff', {
-      ...release('moved', inline(config('installed', text), hook)),
-      metadata: { name: 'moved', annotations: { 'convoy.kumodo.io/take-over': 'Check' } },
-    });
-  expect(await diff('one')).toMatchObject({ code: 1, out: '@@ adopt v1 ConfigMap default/installed @@\n' });
-  expect((await diff('two')).err).toContain('1 to update, 1 to run as hooks');
-});
-
 it('diff -f tells what would happen to each object, and masks Secrets', async () => {
   const annotated = (name: string, key: string, value: string) =>
     config(name, 'one', { annotations: { [`convoy.kumodo.io/${key}`]: value } });

@@ -6,7 +6,6 @@ import { printYaml } from './yaml.ts';
 
 const LABELS = {
   create: 'to create',
-  adopt: 'to adopt',
   update: 'to update',
   recreate: 'to recreate',
   delete: 'to delete',

@@ -5,7 +5,6 @@ import type { InventoryEntry, Release } from '../../../core/api/index.ts';
 import { asString, field } from '../../../core/object/fields.ts';
 import type { ObjectRef } from '../../../core/object/kubernetes-object.ts';
 import { mapInBatches } from '../../../core/object/map-in-batches.ts';
-import { takeOverMode } from '../../../core/release/attempt/take-over.ts';
 import { entryKey } from '../../../core/release/inventory/index.ts';
 import { mayHaveExpired } from '../../../core/release/jobs.ts';
 import {
@@ -59,9 +58,7 @@ export async function comparePreview(
     ...(await mapInBatches(leftovers, BATCH_SIZE, (entry) => leftoverChange(comparison, entry))),
   ];
   const startsAttempt = isNewRender || changes.some(({ action }) => action !== 'none');
-  const skipsHooks =
-    ['Check', 'Unchanged'].includes(takeOverMode(release) ?? '') && changes.every(({ action }) => action === 'adopt');
-  return startsAttempt && !skipsHooks ? [...changes, ...hooks.map(hookChange)] : changes;
+  return startsAttempt ? [...changes, ...hooks.map(hookChange)] : changes;
 }
 
 function hookChange({ phase, object }: RenderedSubject['hooks'][number]): ObjectChange {

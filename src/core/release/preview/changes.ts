@@ -8,8 +8,8 @@ import { maskedDifference, type PreviewObject } from './masking.ts';
 
 /** What an attempt would do to an object. It contains no secret values. */
 export interface Change {
-  /** `adopt` starts managing an object that is as rendered. `orphan` leaves one on the cluster and stops managing it. */
-  readonly action: 'none' | 'create' | 'adopt' | 'update' | 'recreate' | 'delete' | 'orphan' | 'hook' | 'error';
+  /** `orphan` leaves an object on the cluster and stops managing it. */
+  readonly action: 'none' | 'create' | 'update' | 'recreate' | 'delete' | 'orphan' | 'hook' | 'error';
   readonly paths?: readonly PathDrift[];
   /** The object to create. */
   readonly object?: KubernetesObject;
@@ -57,8 +57,8 @@ export async function updateChange(
     const managers = [...new Set(conflicts.map(({ manager }) => manager))].join(', ');
     return { action: 'error', paths, message: `it conflicts with ${managers}, and spec.syncPolicy.conflicts is Abort` };
   }
-  if (paths.length === 0) return { action: adopts ? 'adopt' : 'none' };
-  return { action: 'update', paths, ...(adopts ? { message: 'it exists and would be adopted' } : {}) };
+  if (adopts) return { action: 'update', paths, message: 'it exists and would be adopted' };
+  return paths.length === 0 ? { action: 'none' } : { action: 'update', paths };
 }
 
 /** Returns what pruning would do to an object that is no longer rendered. */
