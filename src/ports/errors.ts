@@ -105,6 +105,15 @@ export async function ignoreNotFound<T>(request: Promise<T>): Promise<T | undefi
   }
 }
 
+/** Awaits a request, and ignores 404 and 409: the object was deleted or changed since it was read. */
+export async function ignoreStale(request: Promise<unknown>): Promise<void> {
+  try {
+    await request;
+  } catch (error) {
+    if (!(isNotFound(error) || isConflict(error))) throw error;
+  }
+}
+
 /** Returns whether the server was unreachable, overloaded or failing, so that the same request may succeed later. */
 export function isUnavailable(error: unknown): boolean {
   if (error instanceof TransportError) return true;

@@ -3,7 +3,7 @@ import { type RuleSetChange, ruleSetChanges } from '../../core/health/shipped-ru
 import type { KubernetesObject } from '../../core/object/kubernetes-object.ts';
 import { readMetadata } from '../../core/object/metadata.ts';
 import type { Cluster } from '../../ports/cluster.ts';
-import { isConflict, isNotFound } from '../../ports/errors.ts';
+import { ignoreStale } from '../../ports/errors.ts';
 import { DONE, type Result } from '../../runtime/controller.ts';
 import { type ControllerContext, newController } from '../../runtime/controller-builder.ts';
 import type { Informer } from '../../runtime/informer.ts';
@@ -43,7 +43,7 @@ export function shippedRuleSetController(
     if (!ownership.owns(NAME)) return DONE;
     for (const change of ruleSetChanges(shipped, informer.store.list(), sha256)) {
       if (change.action === 'keep') reportKept(change.object);
-      else if (ownership.mayWrite(NAME)) await write(cluster, change, signal);
+      else if (ownership.mayWrite(NAME)) await ignoreStale(write(cluster, change, signal));
       else return { kind: 'after', ms: RENEWAL_DELAY };
     }
     return DONE;
@@ -55,7 +55,7 @@ export function shippedRuleSetController(
     .complete({ reconcile });
 }
 
-/** Writes a change unless the set has changed meanwhile, which triggers another reconcile. */
+/** Writes a change. Throws a 404 or 409 if the set has changed meanwhile, which triggers another reconcile. */
 async function write(
   cluster: ShippedRuleSetsOptions['cluster'],
   { action, object }: RuleSetChange,
@@ -63,11 +63,7 @@ async function write(
 ): Promise<void> {
   const { name, resourceVersion } = readMetadata(object);
   const options = { fieldManager: FIELD_MANAGER, signal };
-  try {
-    if (action === 'create') await cluster.create(RULE_SETS, object, options);
-    else if (action === 'update') await cluster.update({ ...RULE_SETS, name }, object, options);
-    else if (action === 'delete') await cluster.delete({ ...RULE_SETS, name }, { resourceVersion, signal });
-  } catch (error) {
-    if (!(isConflict(error) || isNotFound(error))) throw error;
-  }
+  if (action === 'create') await cluster.create(RULE_SETS, object, options);
+  else if (action === 'update') await cluster.update({ ...RULE_SETS, name }, object, options);
+  else if (action === 'delete') await cluster.delete({ ...RULE_SETS, name }, { resourceVersion, signal });
 }

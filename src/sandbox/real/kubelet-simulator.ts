@@ -3,7 +3,7 @@ import type { KubernetesObject } from '../../core/object/kubernetes-object.ts';
 import { NODES, PODS } from '../../core/object/resource-types.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { Cluster, ObjectPath } from '../../ports/cluster.ts';
-import { isConflict, isNotFound } from '../../ports/errors.ts';
+import { ignoreStale } from '../../ports/errors.ts';
 import type { EventRecorder } from '../../ports/events.ts';
 import { Controller, DONE, type Result } from '../../runtime/controller.ts';
 import { Informer, type InformerOptions } from '../../runtime/informer.ts';
@@ -41,15 +41,6 @@ interface PodState {
   readonly scenario: Scenario;
   /** Start time of the last reported stage. */
   reportedStage: number;
-}
-
-/** Ignores 404 and 409: the object was deleted or changed, and another watch event will follow. */
-async function ignoreStale(work: Promise<unknown>): Promise<void> {
-  try {
-    await work;
-  } catch (error) {
-    if (!isNotFound(error) && !isConflict(error)) throw error;
-  }
 }
 
 function pathOf({ metadata }: Pod): ObjectPath {

@@ -3,7 +3,7 @@ import { displayName } from '../../../core/object/display-name.ts';
 import { type ResourceMetadata, readMetadata } from '../../../core/object/metadata.ts';
 import { truncateList } from '../../../core/object/text.ts';
 import { SECOND } from '../../../core/object/time-units.ts';
-import { ignoreNotFound, isConflict, isNotFound } from '../../../ports/errors.ts';
+import { ignoreNotFound, ignoreStale } from '../../../ports/errors.ts';
 import type { WaitLimit } from '../../options/time.ts';
 import { CLI_MANAGER } from '../release/read-release.ts';
 import type { ClusterSession } from '../with-cluster.ts';
@@ -61,15 +61,6 @@ async function removeFinalizers(session: ClusterSession): Promise<void> {
   for (const { type, namespace, name, finalizers } of await findObjects(session, OWN_OBJECTS)) {
     if (finalizers.length === 0) continue;
     await ignoreStale(session.connection.cluster.patch({ type, namespace, name }, 'merge', patch, options));
-  }
-}
-
-/** Ignores that an object has changed or disappeared since it was listed. The next list shows what remains. */
-async function ignoreStale(request: Promise<unknown>): Promise<void> {
-  try {
-    await request;
-  } catch (error) {
-    if (!(isNotFound(error) || isConflict(error))) throw error;
   }
 }
 
